@@ -46,7 +46,7 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** Samples a JVM after forcing a garbage collection. */
     public static ProcessUsage of(long pid) throws IOException {
-        jcmd(pid, "GC.run");
+        jcmd(pid, "GC.run"); // lets cleaners release unreachable clients before the count
         Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram")); // collects and counts in one pause
         if (!total.find()) {
             throw new IOException("the class histogram of process " + pid + " has no total");

@@ -80,15 +80,13 @@ class RandomOperationsLongIT {
         return site.agents().subList(0, 5);
     }
 
-    private HostileMember thief() throws Exception {
-        upload();
+    private HostileMember thief(String content) throws Exception {
         return new HostileMember(
                 HostKey.stolenFrom(stolen).context(),
                 leader,
                 Site.row(leader, stolen.name()).path("id").asText(),
                 Site.state(leader).at("/group/id").asText(),
-                acknowledged.keySet().iterator().next(),
-                SEED);
+                content, random.nextLong());
     }
 
     private void ownDisk(Path base) throws Exception {
@@ -119,19 +117,24 @@ class RandomOperationsLongIT {
 
     @Test
     void allHostsEndHealthyAndEqualAndNothingAcknowledgedIsLost() throws Exception {
-        Map<Agent, ProcessUsage> before;
-        try (HostileMember thief = thief()) {
-            operateFor(LENGTH.dividedBy(4)); // warm up, so that pools and caches reach their steady size
-            before = usage();
-            operateFor(LENGTH.multipliedBy(3).dividedBy(4));
-            System.out.println("done: " + done + "; hostile messages: " + thief.sent());
-        }
+        upload();
+        String content = acknowledged.keySet().iterator().next();
+        operateUnderAttack(content, LENGTH.dividedBy(4)); // warm up, so that pools and caches reach their steady size
+        Map<Agent, ProcessUsage> before = usage(); // without the attack, whose buffers would hide a leak
+        operateUnderAttack(content, LENGTH.multipliedBy(3).dividedBy(4));
         settle();
         Map<Agent, ProcessUsage> after = usage();
         for (Agent agent : five()) {
             assertThat(after.get(agent).growth(before.get(agent)))
                     .as(agent.name())
                     .isEmpty();
+        }
+    }
+
+    private void operateUnderAttack(String content, Duration length) throws Exception {
+        try (HostileMember thief = thief(content)) {
+            operateFor(length);
+            System.out.println("done: " + done + "; hostile messages: " + thief.sent());
         }
     }
 
