@@ -21,7 +21,7 @@ public final class ApplicationRefusals {
     public static final RefusalType SNAPSHOTS_UNAVAILABLE = RefusalType.of(
             "application-snapshots-unavailable",
             503,
-            "The upgrade cannot take its snapshot",
+            "The application's volumes cannot be managed now",
             "If an update is in progress, wait for it to finish, and try again. Otherwise, check the agent's log.");
     public static final RefusalType NO_REVISION = RefusalType.of(
             "application-revision-unknown",

@@ -42,6 +42,11 @@ public final class ApplicationData {
         service.compareAndSet(removed, null);
     }
 
+    /** Returns whether the snapshots module is running. */
+    public boolean isAvailable() {
+        return service.get() != null;
+    }
+
     /** Returns the snapshots module's service, or refuses with {@code STARTING}. */
     public VolumeSnapshots requireSnapshots() throws RefusedException {
         return Optional.ofNullable(service.get())
