@@ -71,7 +71,7 @@ class StoredReleasesApiIT extends ModuleFixture {
         Applications.Proposal upgrade = upgrade("claims: [rows]");
         data.unbindSnapshots(data.requireSnapshots());
         refusal(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, () -> start(upgrade));
-refusal(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, () -> start(uninstall("rows")));
+        refusal(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, () -> start(uninstall("rows")));
         assertThat(operations.all()).isEmpty();
 
         data.bindSnapshots(snapshots);

@@ -58,6 +58,7 @@ class KubernetesUiLongIT {
         ui.look("kubernetes-plan-refused");
         ui.type("Virtual IP", site.virtualIp());
         ui.seeNo("is already in use");
+        ui.see("becomes a control-plane node");
         ui.look("kubernetes-plan");
         ui.press("Create");
         site.awaitSettled();

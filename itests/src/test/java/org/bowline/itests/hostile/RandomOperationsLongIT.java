@@ -86,7 +86,8 @@ class RandomOperationsLongIT {
                 leader,
                 Site.row(leader, stolen.name()).path("id").asText(),
                 Site.state(leader).at("/group/id").asText(),
-                content, random.nextLong());
+                content,
+                random.nextLong());
     }
 
     private void ownDisk(Path base) throws Exception {

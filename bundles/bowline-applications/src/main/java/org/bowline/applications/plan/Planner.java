@@ -260,7 +260,9 @@ public final class Planner {
         List<String> names =
                 plan.eraseVolumes(volumes, erase).stream().map(Volume::name).toList();
         if (!names.isEmpty() && !data.isAvailable()) {
-            plan.refuse(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, "Volumes cannot be erased while the snapshots module is not running");
+            plan.refuse(
+                    ApplicationRefusals.SNAPSHOTS_UNAVAILABLE,
+                    "Volumes cannot be erased while the snapshots module is not running");
         }
         return new Planned(
                 plan.buildUninstall(),

@@ -116,8 +116,12 @@ public final class ShowCommands {
         }
 
         private static void printSummary(CommandOutput out, ApplicationStatus status) {
-            String pods = status.health() == ApplicationStatus.Health.UNKNOWN ? "" : ", %d of %d pods are ready".formatted(status.ready(), status.desired());
-out.line("%s: %s%s.", (status.id() + " " + status.version()).strip(), CommandOutput.text(status.health()), pods);
+            String pods = status.health() == ApplicationStatus.Health.UNKNOWN
+                    ? ""
+                    : ", %d of %d pods are ready".formatted(status.ready(), status.desired());
+            out.line(
+                    "%s: %s%s.",
+                    (status.id() + " " + status.version()).strip(), CommandOutput.text(status.health()), pods);
             status.ageSeconds().ifPresent(age -> out.line("Status age: %d s", age));
             status.problems()
                     .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.detail(), problem.fix())));

@@ -1,6 +1,5 @@
 package org.bowline.content.store;
 
-import org.bowline.base.thread.ThreadPools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +25,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.Host;
-import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.thread.ThreadPools;
 import org.bowline.content.chunk.Chunk;
 import org.bowline.content.chunk.ChunkList;
 import org.osgi.service.component.annotations.Activate;
@@ -79,10 +77,8 @@ public final class DiskContentStore implements ContentStore {
     private final Quarantine quarantine;
     private final Set<ChunkBatch> batches = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean sweepScheduled = new AtomicBoolean();
-    private final ExecutorService forcing =
-            ThreadPools.awaited("bowline-content-force", FORCE_THREADS);
-    private final ExecutorService sweeping =
-            ThreadPools.awaited("bowline-content-sweep", 1);
+    private final ExecutorService forcing = ThreadPools.awaited("bowline-content-force", FORCE_THREADS);
+    private final ExecutorService sweeping = ThreadPools.awaited("bowline-content-sweep", 1);
 
     /** Opens the store. After a crash, this verifies the packs that were being written. */
     @Activate

@@ -1,6 +1,5 @@
 package org.bowline.content.sync;
 
-import org.bowline.base.thread.ThreadPools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Refusal;
@@ -20,8 +18,8 @@ import org.bowline.api.content.HostContentStatus;
 import org.bowline.api.group.Group;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
-import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.base.thread.ThreadPools;
 import org.bowline.content.catalog.ContentSlice;
 import org.bowline.content.catalog.DesiredContent;
 import org.bowline.content.store.DiskContentStore;

@@ -29,7 +29,10 @@ public final class SnapshotRefusals {
 
     /** A failure that a host has reported. Unlike a connection error, it is not retried. */
     public static final RefusalType FAILED = RefusalType.of(
-            "volume-operation-failed", 409, "The operation on the volumes did not complete", "Check the volumes with volume:list before you try again.");
+            "volume-operation-failed",
+            409,
+            "The operation on the volumes did not complete",
+            "Check the volumes with volume:list before you try again.");
 
     private SnapshotRefusals() {}
 
