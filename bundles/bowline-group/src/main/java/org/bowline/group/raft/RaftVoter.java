@@ -373,10 +373,14 @@ public final class RaftVoter implements Closeable {
     public void close() throws IOException {
         try {
             onThread(() -> {
+                RaftServer.Division division = division();
                 RaftServer running = server;
                 server = null;
                 if (running != null) {
                     running.close();
+                }
+                if (division != null) {
+                    RatisWorkarounds.awaitShutdown(division);
                 }
                 filter.awaitSnapshot();
                 return null;

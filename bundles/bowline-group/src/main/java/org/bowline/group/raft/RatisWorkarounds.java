@@ -3,6 +3,7 @@ package org.bowline.group.raft;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -10,12 +11,15 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
+import org.bowline.api.ConditionWait;
 import org.jspecify.annotations.Nullable;
 
 /** Workarounds for bugs in how Ratis 3.3 handles votes, terms and entries. */
 final class RatisWorkarounds {
     /** A substring of the name of the Ratis election thread. */
     private static final String ELECTION = "-LeaderElection";
+
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private RatisWorkarounds() {}
 
@@ -92,6 +96,17 @@ final class RatisWorkarounds {
         return division != null
                 && (written(division) < division.getInfo().getCurrentTerm()
                         || (division.getInfo().isCandidate() && !runsElection(division.getThreadGroup())));
+    }
+
+    /**
+     * Waits briefly for a shutdown that Ratis has begun on its own thread, as it does for a removed voter. Closing the
+     * server does not wait for that, so the next voter would find the directory locked.
+     */
+    static void awaitShutdown(RaftServer.Division division) throws InterruptedException {
+        ConditionWait.until(
+                changed -> () -> {},
+                () -> division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSING,
+                SHUTDOWN_TIMEOUT);
     }
 
     private static boolean runsElection(ThreadGroup group) {

@@ -22,8 +22,10 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.bowline.api.identity.HostId;
 import org.bowline.group.state.GroupState;
@@ -172,6 +174,26 @@ class RaftVoterTest {
             resume.complete(null);
         }
         assertThat(closing).succeedsWithin(Duration.ofSeconds(10));
+        voter = started();
+    }
+
+    /** Ratis shuts a removed voter down on its own thread, and holds the directory's lock until it has finished. */
+    @Test
+    void closeWaitsForAShutdownThatRatisHasBegun() throws Exception {
+        RaftServer.Division division = voter.running().getDivision(voter.groupId());
+        FutureTask<Void> closing = new FutureTask<>(() -> {
+            voter.close();
+            return null;
+        });
+        try (AutoCloseable blocksShutdown = ((RaftLogBase) division.getRaftLog()).writeLock()) {
+            new Thread(division::close).start();
+            await().until(voter::broken);
+
+            new Thread(closing).start();
+
+            assertThatThrownBy(() -> closing.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        }
+        assertThat(closing).succeedsWithin(Duration.ofSeconds(30));
         voter = started();
     }
 
