@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,31 +87,51 @@ public final class LostHosts {
 
     /** Reports each loss once. It reads the live objects, because the loss may have made the cache stale. */
     void report(KubernetesClient api) throws IOException {
+        List<Attempts.Step> reports = new ArrayList<>();
         for (Map.Entry<Peer, Loss> entry : losses.entrySet()) {
             Peer node = entry.getKey();
             Loss loss = entry.getValue();
             if (!loss.reported) {
-                markObjects(api, node.name(), () -> loss.equals(losses.get(node)));
-                loss.reported = true;
+                reports.add(() -> {
+                    markObjects(api, node.name(), () -> loss.equals(losses.get(node)));
+                    loss.reported = true;
+                });
             }
         }
+        Attempts.runAll(reports);
     }
 
     private static void markObjects(KubernetesClient api, String node, BooleanSupplier stillLost) throws IOException {
+        Attempts.runAll(List.of(
+                () -> markPods(api, node, stillLost),
+                () -> markSlices(api, node, stillLost),
+                () -> markNodeIfLost(api, node, stillLost)));
+        if (stillLost.getAsBoolean()) {
+            LOG.warn("Node {} is lost; its pods no longer receive traffic", node);
+        }
+    }
+
+    private static void markPods(KubernetesClient api, String node, BooleanSupplier stillLost) throws IOException {
         ApiCalls.forEach(api.pods().inAnyNamespace().withField("spec.nodeName", node), pod -> {
             if (stillLost.getAsBoolean()) {
                 markPod(api, pod);
             }
         });
+    }
+
+    private static void markSlices(KubernetesClient api, String node, BooleanSupplier stillLost) throws IOException {
         ApiCalls.forEach(
                 api.resources(EndpointSlice.class, EndpointSliceList.class).inAnyNamespace(), slice -> {
                     if (stillLost.getAsBoolean()) {
                         markSlice(api, slice, node);
                     }
                 });
+    }
+
+    private static void markNodeIfLost(KubernetesClient api, String node, BooleanSupplier stillLost)
+            throws IOException {
         if (stillLost.getAsBoolean()) {
             ApiCalls.run(() -> markNode(api, node));
-            LOG.warn("Node {} is lost; its pods no longer receive traffic", node);
         }
     }
 

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -167,6 +168,24 @@ class NodeLossApiIT {
             }
             return method.invoke(api, arguments);
         });
+    }
+
+    @Test
+    void aPodThatCannotBeChangedBlocksNeitherTheEndpointsNorAnotherHost() {
+        EndpointSlice slice = createSlice("web", WORKER, FIRST);
+        KubernetesClient denying = TestServices.proxy(KubernetesClient.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("resource") && arguments[0] instanceof Pod) {
+                throw new KubernetesClientException("denied");
+            }
+            return method.invoke(api, arguments);
+        });
+        lostHosts.update(List.of(WORKER, FIRST));
+
+        assertThatIOException().isThrownBy(() -> lostHosts.report(denying));
+
+        assertThat(api.resource(slice).get().getEndpoints())
+                .extracting("conditions.ready")
+                .containsOnly(false);
     }
 
     @Test
