@@ -204,6 +204,18 @@ class SafeguardsApiIT extends ModuleFixture {
     }
 
     @Test
+    void nothingIsUninstalledWhileItsVolumesCannotBeErased() throws IOException {
+        provision("rows", "rows");
+        complete(install("claims: [rows]"));
+        start(uninstall("rows"));
+        data.unbindSnapshots(data.requireSnapshots());
+
+        refusal(Refusal.STARTING, () -> steps.perform(lastRun(), () -> {}));
+
+        assertThat(releases.of(shop)).hasSize(1);
+    }
+
+    @Test
     void nothingIsStoppedForARestoreThatCannotRun() throws IOException {
         data.bindSnapshots(snapshots);
         complete(install(""));

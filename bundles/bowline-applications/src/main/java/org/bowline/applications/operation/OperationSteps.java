@@ -209,6 +209,9 @@ public final class OperationSteps implements StepAction<Task> {
 
     private Outcome<Task> uninstall(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
+        if (!request.erase().isEmpty()) {
+            volumes.requireSnapshots(); // otherwise, the release would be deleted without its volumes
+        }
         unlock(state.revisions(), attempt);
         boolean readable = state.isReadable(releases);
         if (readable) {
