@@ -303,6 +303,7 @@ class StoredReleasesApiIT extends ModuleFixture {
                 .satisfiesExactly(
                         notice -> assertThat(notice).contains("first 2000"),
                         last -> assertThat(last).isEqualTo("2000"));
+        assertThat(logs.warnings(monitor.find("shop"))).hasSize(2);
     }
 
     /** The events are listed by their number. Those below 2000 belong to another application. */
@@ -316,6 +317,7 @@ class StoredReleasesApiIT extends ModuleFixture {
                         .withNamespace(shop.namespace())
                         .withName(number < 2000 ? "other" : "rows")
                         .endInvolvedObject()
+                        .withType("Warning")
                         .withMessage(Integer.toString(number))
                         .build())
                 .create();

@@ -62,7 +62,11 @@ public final class ShowCommands {
                     .wide(
                             "status-age",
                             one -> one.ageSeconds().map(age -> age + " s").orElse(""))
-                    .column("ready", one -> one.ready() + "/" + one.desired())
+                    .column(
+                            "ready",
+                            one -> one.health() == ApplicationStatus.Health.UNKNOWN
+                                    ? "unknown"
+                                    : one.ready() + "/" + one.desired())
                     .column(
                             "url",
                             one -> one.links().stream()

@@ -48,7 +48,7 @@ final class EventList {
     void addTruncationNotice(String namespace, long limit) {
         String message = "Bowline has read only the first %d events. To see all, run bowline kubectl get events -n %s"
                 .formatted(limit, namespace);
-        newest.add(0, new ApplicationEvent(Instant.now(), false, "Namespace " + namespace, "Truncated", message, 1));
+        newest.add(0, new ApplicationEvent(Instant.now(), true, "Namespace " + namespace, "Truncated", message, 1));
     }
 
     List<ApplicationEvent> newestFirst() {

@@ -156,9 +156,7 @@ public final class PodLogs {
 
     /** Like {@link #events}, but returns only the warnings. */
     public List<ApplicationEvent> warnings(ApplicationStatus status) throws IOException {
-        return readEvents(status, Map.of("type", "Warning")).stream()
-                .filter(ApplicationEvent::warning)
-                .toList();
+        return readEvents(status, Map.of("type", "Warning"));
     }
 
     private static List<String> namespaces(ApplicationStatus status) {
