@@ -132,7 +132,8 @@ final class VolumePlanner {
         HostId from = volumes.get(0).host();
         if (!cluster.copies().isReachable(from)) {
             throw new RefusedException(
-                    SnapshotRefusals.NO_COPY, cluster.name(from) + " is unreachable, so its volumes cannot be moved");
+                    cluster.isGone(from) ? SnapshotRefusals.NO_COPY : SnapshotRefusals.AGENT_DOWN,
+                    cluster.name(from) + " is unreachable, so its volumes cannot be moved");
         }
         HostId to = target(volumes.get(0));
         String what = "moves from " + cluster.name(from) + " to " + cluster.name(to);

@@ -18,6 +18,11 @@ public final class SnapshotRefusals {
             409,
             "The data is not available",
             "Bring back a host that has it, or restore another snapshot from volume:snapshots.");
+    public static final RefusalType AGENT_DOWN = RefusalType.of(
+            "volume-agent-unavailable",
+            503,
+            "The agent on the volume's host does not respond",
+            "The host and its data are still there. Start its agent or wait for it, and try again.");
     public static final RefusalType NO_NODE = RefusalType.of(
             "volume-node-unavailable",
             409,

@@ -95,6 +95,8 @@ class VolumePlannerTest {
         assertRefused(Refusal.NOT_FOUND, () -> restore("shop/other", "", ""));
         assertRefused(Refusal.NOT_FOUND, () -> restore("shop", "2m", ""));
         assertRefused(SnapshotRefusals.NO_COPY, () -> restore("shop", "1m", ""));
+        assertRefused(SnapshotRefusals.AGENT_DOWN, () -> move(""));
+        cluster.lost.add(A);
         assertRefused(SnapshotRefusals.NO_COPY, () -> move(""));
     }
 
