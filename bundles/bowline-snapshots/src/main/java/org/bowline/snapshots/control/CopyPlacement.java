@@ -37,11 +37,15 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
                     .findFirst()
                     .orElse(null);
             for (Snapshot snapshot : snapshots) {
-                holders.put(snapshot, kept.contains(snapshot) ? holders(snapshot, snapshot.equals(newest)) : Set.of());
+                holders.put(
+                        snapshot,
+                        kept.contains(snapshot)
+                                ? holders(snapshot, snapshot.equals(newest), essential.contains(snapshot))
+                                : Set.of());
             }
         }
         for (Snapshot recovered : cluster.snapshots().find(Snapshot::isRecovered)) {
-            holders.put(recovered, holders(recovered, false));
+            holders.put(recovered, holders(recovered, false, true));
             essential.add(recovered);
         }
         for (HostId host : evict) {
@@ -59,14 +63,19 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         }
     }
 
-    /** The newest snapshot is copied again when a holder is lost; the others only when it leaves the cluster. */
-    private Set<HostId> holders(Snapshot snapshot, boolean newest) {
+    /**
+     * The newest snapshot is copied again when a holder is lost; the others only when it leaves the cluster. A volume's
+     * last snapshot also gets the copies that it never had.
+     */
+    private Set<HostId> holders(Snapshot snapshot, boolean newest, boolean essential) {
         Set<HostId> hosts = new HashSet<>(snapshot.holders().keySet());
         List<HostId> complete = cluster.copies().of(snapshot);
         boolean holderLeaves = !hosts.stream().allMatch(cluster::isStaying);
         // No later snapshot follows a volume's last one, which may have been taken while the other nodes were down.
-        boolean needsFirstCopy = snapshot.trigger() == Trigger.RELEASED && !snapshot.copied();
-        if (!complete.isEmpty() && (newest || holderLeaves || needsFirstCopy)) {
+        boolean lacksCopies = snapshot.trigger() == Trigger.RELEASED
+                && essential
+                && hosts.size() <= cluster.policy().copies();
+        if (!complete.isEmpty() && (newest || holderLeaves || lacksCopies)) {
             hosts.addAll(additionalHolders(snapshot));
         }
         if (complete.stream().anyMatch(cluster::isStaying)) {

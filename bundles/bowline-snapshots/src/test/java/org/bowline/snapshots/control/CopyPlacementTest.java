@@ -55,6 +55,13 @@ class CopyPlacementTest {
     }
 
     @Test
+    void theLastSnapshotOfAVolumeGetsAllItsCopiesIfTheNodesReturnOneByOne() {
+        Snapshot last = cluster.add(Snapshot.Trigger.RELEASED, 1, A, B);
+
+        assertThat(place().get(last)).hasSize(3);
+    }
+
+    @Test
     void copiesOnlyTheNewestSnapshotAgainWhenAHolderIsLost() {
         Snapshot older = cluster.add(SCHEDULED, 16, A, B, C);
         Snapshot newest = cluster.add(SCHEDULED, 1, A, B, C);
@@ -97,7 +104,7 @@ class CopyPlacementTest {
         Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.UNUSED);
         Snapshot last = cluster.add(old, RELEASED, 90_000, B, C);
         addTenDays(A, B, C);
-        assertThat(place().get(last)).containsOnly(B, C);
+        assertThat(place().get(last)).contains(B, C);
 
         cluster.volumes.remove(1);
         assertThat(place().get(last)).isEmpty();
