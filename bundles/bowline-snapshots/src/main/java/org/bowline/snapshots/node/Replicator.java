@@ -60,6 +60,7 @@ import org.slf4j.LoggerFactory;
         service = {Replicator.class, ProtocolHandler.class})
 public final class Replicator implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
+    private static final String INCOMPLETE = "no reachable host has all of its chunks";
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(2);
     private static final Duration TURN =
@@ -232,7 +233,9 @@ public final class Replicator implements ProtocolHandler {
         Backoff backoff =
                 last == null ? new Backoff(System::nanoTime, Duration.ofSeconds(1), MAX_RETRY_DELAY) : last.backoff();
         backoff.recordFailure();
-        boolean expected = snapshot.isRecovered() && !catalog.copies().isAvailable(snapshot);
+        boolean expected = reason.equals(INCOMPLETE)
+                && snapshot.isRecovered()
+                && !catalog.copies().isAvailable(snapshot);
         failures.put(assigned(snapshot), new Failure(backoff, reason, expected));
         reporting.wake();
         if (last == null && !closed) {
@@ -278,7 +281,7 @@ public final class Replicator implements ProtocolHandler {
         Collections.shuffle(sources);
         sources.sort(Comparator.comparing(host -> !copies.of(snapshot).contains(host)
                 && !host.equals(snapshot.source().host())));
-        String problem = "no reachable host has all of its chunks";
+        String problem = INCOMPLETE;
         for (Iterator<HostId> next = sources.iterator(); !TreeWalk.isComplete(store, snapshot.root()); ) {
             if (!next.hasNext()) {
                 throw new IOException(problem);

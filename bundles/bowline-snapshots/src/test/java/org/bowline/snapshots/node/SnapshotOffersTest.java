@@ -259,6 +259,8 @@ class SnapshotOffersTest {
         for (Object request : requests) {
             assertThatIOException().isThrownBy(() -> rpc.call(a.id, Method.OFFER, request, Boolean.class));
         }
+        Object wellFormed = Map.of("assignment", new CopyAssignment("invented", 1, good), "rootChunkBase64", "");
+        assertThat(rpc.call(a.id, Method.OFFER, wellFormed, Boolean.class)).isFalse();
 
         assertThat(a.catalog.index().all()).containsExactly(good);
     }
