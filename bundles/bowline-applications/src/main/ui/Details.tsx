@@ -79,7 +79,7 @@ export function Details({ page, application, notices }: Props & { notices: Compo
           <dd>{application.namespace}</dd>
           <dt>Pods</dt>
           <dd>{readiness({ application, stale: page.stale })}</dd>
-          <StatusAge seconds={application.ageSeconds} stale={page.stale} />
+          <StatusAge status={application} stale={page.stale} />
           <dt>Links</dt>
           <dd>
             <Links application={application} />

@@ -120,14 +120,14 @@ function Problems({ status }: { status: Status }) {
 }
 
 function Facts({ status, stale }: { status: Status; stale: boolean }) {
-  const { api, virtualIp, virtualIpHolder, ageSeconds } = status;
+  const { api, virtualIp, virtualIpHolder } = status;
   return (
     <dl class="facts">
       <dt>API</dt>
       <dd>{api ? <code>{api}</code> : 'Unknown'}</dd>
       <dt>Virtual IP</dt>
       <dd>{virtualIp ? `${virtualIp}, held by ${virtualIpHolder || 'no reachable host'}` : 'None'}</dd>
-      <StatusAge seconds={ageSeconds} stale={stale} />
+      <StatusAge status={status} stale={stale} />
     </dl>
   );
 }

@@ -104,7 +104,7 @@ function VolumesPage() {
         {volumes && all.length === 0 && <p>No application has a volume.</p>}
         {volumes && all.length > 0 && (
         <dl class="facts">
-          <StatusAge seconds={volumes.ageSeconds} stale={stale} />
+          <StatusAge status={volumes} stale={stale} />
         </dl>
       )}
         {all.length > 0 && (
