@@ -90,7 +90,7 @@ public record ClusterView(
             List<String> problems = Stream.of(
                             describe(NodeState.AWAY, " is unreachable"),
                             describe(NodeState.FAILED, " has failed"),
-                            describe(NodeState.STARTING, " is restarting"),
+                            describe(NodeState.STARTING, " is not ready"),
                             describe(NodeState.RUNNING, " reports a problem"))
                     .flatMap(List::stream)
                     .toList();
