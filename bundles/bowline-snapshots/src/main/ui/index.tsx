@@ -153,7 +153,7 @@ function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
         {state === 'replaced' && <span class="cell-why">Kept until you delete it on the Cluster page.</span>}
       </td>
       <td data-label="Newest copy">
-        {newest ? ago(newest.time) : 'None'}
+        {newest ? ago(newest.time) : state === 'unknown' ? 'Unknown' : 'None'}
         {newest && <span class="cell-why">on {newest.copies.join(', ')}</span>}
       </td>
       <td class="end" style={{ whiteSpace: 'nowrap' }}>

@@ -73,7 +73,7 @@ public final class Snapshotter {
             String reason = cluster.name(host) + ", which has " + volumes.get(0).claim() + ", is unreachable";
             throw cluster.isGone(host)
                     ? new RefusedException(SnapshotRefusals.FAILED, reason)
-                    : new IOException(reason);
+                    : new IOException(reason + ", or is not running the snapshots module");
         }
         List<String> names = volumes.stream().map(Source::volume).toList();
         // The pods of a released volume's claim already use another volume.
