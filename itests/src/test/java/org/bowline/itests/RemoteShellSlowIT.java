@@ -105,6 +105,7 @@ class RemoteShellSlowIT {
         alpha.rest().beginUpload("begun", 9); // no command leaves an upload unfinished
         assertThat(sameAsRest("content:uploads", "/uploads").path("items")).hasSize(1);
         laptop.on(5, "beta", "content:remove", "notes.txt", "-y");
+        laptop.json(0, "alpha", "content:remove notes.txt --dry-run");
         laptop.on(0, "alpha", "content:remove", "notes.txt", "-y");
         laptop.on(4, "alpha", "content:info", "notes.txt");
     }
