@@ -54,6 +54,9 @@ class RandomOperationsLongIT {
     private String timeServer = "";
     private int number;
 
+    /** False at first, because a power cut discards whatever a process has leaked. */
+    private boolean powerCuts;
+
     @BeforeEach
     void aGroupOfFive() throws Exception {
         System.out.println("random.minutes=" + LENGTH.toMinutes() + " random.seed=" + SEED);
@@ -120,16 +123,18 @@ class RandomOperationsLongIT {
     void allHostsEndHealthyAndEqualAndNothingAcknowledgedIsLost() throws Exception {
         upload();
         String content = acknowledged.keySet().iterator().next();
-        operateUnderAttack(content, LENGTH.dividedBy(4)); // warm up, so that pools and caches reach their steady size
-        Map<Agent, ProcessUsage> before = usage(); // without the attack, whose buffers would hide a leak
-        operateUnderAttack(content, LENGTH.multipliedBy(3).dividedBy(4));
+        operateUnderAttack(content, LENGTH.dividedBy(6)); // pools and caches reach their steady size
+        Map<Agent, ProcessUsage> warm = usage(); // without the attack, whose buffers would hide a leak
+        operateUnderAttack(content, LENGTH.dividedBy(6));
+        usage().forEach((agent, now) ->
+                assertThat(now.growth(warm.get(agent))).as(agent.name()).isEmpty());
+
+        powerCuts = true;
+        operateUnderAttack(content, LENGTH.multipliedBy(2).dividedBy(3));
         settle();
-        Map<Agent, ProcessUsage> after = usage();
-        for (Agent agent : five()) {
-            assertThat(after.get(agent).growth(before.get(agent)))
-                    .as(agent.name())
-                    .isEmpty();
-        }
+
+        usage().forEach((agent, now) ->
+                assertThat(now.growth(warm.get(agent))).as(agent.name()).isEmpty());
     }
 
     private void operateUnderAttack(String content, Duration length) throws Exception {
@@ -169,14 +174,14 @@ class RandomOperationsLongIT {
             tried("setting", this::set);
         } else if (dice < 80) {
             tried("unlink and link", this::unlinkAndRelink);
-        } else if (dice < 92 || disks.isEmpty()) {
+        } else if (powerCuts && (dice < 92 || disks.isEmpty())) {
             Agent agent = five().get(random.nextInt(5));
             cutPower(agent);
             if (random.nextBoolean()) {
                 agent.awaitReady(); // otherwise the next operation could reach it during startup
             }
             done.merge("power cut", 1, Integer::sum);
-        } else {
+        } else if (!disks.isEmpty()) {
             fillDisk(five().get(random.nextInt(5)));
             done.merge("full disk", 1, Integer::sum);
         }
@@ -241,7 +246,7 @@ class RandomOperationsLongIT {
         agent.start();
     }
 
-    /** Fills the host's disk. Half of the time, the host also loses power while its disk is full. */
+    /** Fills the host's disk. The host may also lose power while its disk is full. */
     private void fillDisk(Agent agent) throws Exception {
         Path filler = agent.base().resolve("filler");
         byte[] block = new byte[1 << 20];
@@ -253,7 +258,7 @@ class RandomOperationsLongIT {
             assertThat(full).hasMessageContaining("No space left");
         }
         tried("upload to a full disk", this::upload);
-        if (random.nextBoolean()) {
+        if (powerCuts && random.nextBoolean()) {
             cutPower(agent);
         }
         TimeUnit.SECONDS.sleep(random.nextInt(10)); // how long the disk stays full
