@@ -36,6 +36,12 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     private static final long HEAP_TOLERANCE = 6 << 10; // KB: used tokens, caches, classes
 
+    /**
+     * The serial collector compacts completely only in every fourth full collection (MarkSweepAlwaysCompactCount). The
+     * others leave up to 5 % of the old generation as filler arrays, which count as live objects.
+     */
+    private static final int COLLECTIONS = 4;
+
     /** The last line of a class histogram: the number of live objects, and their size in bytes. */
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
@@ -46,13 +52,20 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** Samples a JVM after forcing a garbage collection. */
     public static ProcessUsage of(long pid) throws IOException {
-        jcmd(pid, "GC.run"); // lets cleaners release unreachable clients before the count
-        Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram")); // collects and counts in one pause
+        long heap = Long.MAX_VALUE;
+        for (int collection = 0; collection < COLLECTIONS; collection++) {
+            heap = Math.min(heap, collectAndCount(pid));
+        }
+        return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
+    }
+
+    /** Collects the garbage and counts the remaining objects in one pause. Returns their size in KB. */
+    private static long collectAndCount(long pid) throws IOException {
+        Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram"));
         if (!total.find()) {
             throw new IOException("the class histogram of process " + pid + " has no total");
         }
-        long heap = Long.parseLong(total.group(1)) >> 10;
-        return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
+        return Long.parseLong(total.group(1)) >> 10;
     }
 
     /** The number of sockets that the process has open. */
