@@ -11,6 +11,7 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.base.operation.OperationType;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.Step;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 
 /** The deadlines of a job's phases, and what follows their failure. */
 record JobRules(Audit audit) implements OperationType<Job> {
@@ -18,8 +19,8 @@ record JobRules(Audit audit) implements OperationType<Job> {
     private static final Duration STOP_DEADLINE = Duration.ofHours(1);
     private static final Duration BIND_DEADLINE = Duration.ofMinutes(2);
     private static final int MAX_ATTEMPTS = 25; // over 3 minutes, which lets an agent restart
-    private static final Set<String> OUTAGES =
-            Set.of(SnapshotRefusals.STALE.code(), "kubernetes-unavailable", "kubernetes-cache-full");
+    private static final Set<String> OUTAGES = Set.of(
+            SnapshotRefusals.STALE.code(), KubernetesRefusals.UNAVAILABLE.code(), KubernetesRefusals.CACHE_FULL.code());
 
     @Override
     public String kind() {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.bowline.api.RefusedException;
-import org.bowline.driver.kubernetes.model.KubernetesRefusals;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.KubernetesConnection;

@@ -19,7 +19,7 @@ import org.bowline.base.operation.FileRunStore;
 import org.bowline.base.operation.OperationLog;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Run;
-import org.bowline.driver.kubernetes.model.KubernetesRefusals;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;

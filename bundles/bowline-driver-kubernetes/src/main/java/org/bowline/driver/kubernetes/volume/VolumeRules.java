@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
-import org.bowline.driver.kubernetes.model.KubernetesRefusals;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 

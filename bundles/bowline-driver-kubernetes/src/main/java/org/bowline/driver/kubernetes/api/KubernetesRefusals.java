@@ -1,8 +1,8 @@
-package org.bowline.driver.kubernetes.model;
+package org.bowline.driver.kubernetes.api;
 
 import org.bowline.api.RefusalType;
 
-/** The refusals that several parts of the driver use. */
+/** The refusals that several parts of the driver use, and that other modules can compare with. */
 public final class KubernetesRefusals {
     public static final RefusalType UNAVAILABLE = RefusalType.of(
             "kubernetes-unavailable",
