@@ -72,9 +72,8 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         List<HostId> complete = cluster.copies().of(snapshot);
         boolean holderLeaves = !hosts.stream().allMatch(cluster::isStaying);
         // No later snapshot follows a volume's last one, which may have been taken while the other nodes were down.
-        boolean lacksCopies = snapshot.trigger() == Trigger.RELEASED
-                && essential
-                && hosts.size() <= cluster.policy().copies();
+        boolean tooFewHolders = essential && hosts.size() <= cluster.policy().copies();
+        boolean lacksCopies = snapshot.trigger() == Trigger.RELEASED && (!snapshot.copied() || tooFewHolders);
         if (!complete.isEmpty() && (newest || holderLeaves || lacksCopies)) {
             hosts.addAll(additionalHolders(snapshot));
         }

@@ -52,7 +52,8 @@ final class VolumePlanner {
 
     /**
      * @param pods the pods of the request's namespace
-     * @throws RefusedException {@code NOT_FOUND}, {@link SnapshotRefusals#NO_COPY} or {@link SnapshotRefusals#NO_NODE}
+     * @throws RefusedException {@code NOT_FOUND}, {@link SnapshotRefusals#AGENT_DOWN}, {@link SnapshotRefusals#NO_COPY}
+     *     or {@link SnapshotRefusals#NO_NODE}
      */
     static Decision plan(Replacement request, ClusterVolumes cluster, Collection<Pod> pods, Instant now)
             throws RefusedException {

@@ -62,6 +62,17 @@ class CopyPlacementTest {
     }
 
     @Test
+    void theLastSnapshotOfAVolumeGetsAnotherHolderIfItsHoldersAreLostBeforeTheyHaveCopiedIt() {
+        Snapshot like = cluster.add(RELEASED, 1, A, B, C);
+        Snapshot uncopied = new Snapshot(
+                like.number(), like.name(), RELEASED, like.source(), like.contents(), like.holders(), false);
+        cluster.snapshots.set(0, uncopied);
+        cluster.lost.addAll(List.of(B, C));
+
+        assertThat(place().get(uncopied)).contains(D);
+    }
+
+    @Test
     void copiesOnlyTheNewestSnapshotAgainWhenAHolderIsLost() {
         Snapshot older = cluster.add(SCHEDULED, 16, A, B, C);
         Snapshot newest = cluster.add(SCHEDULED, 1, A, B, C);
