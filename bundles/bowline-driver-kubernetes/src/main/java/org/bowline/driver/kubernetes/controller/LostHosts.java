@@ -169,7 +169,7 @@ public final class LostHosts {
             return;
         }
         for (NodeCondition condition : node.getStatus().getConditions()) {
-            if ("Ready".equals(condition.getType())) {
+            if ("Ready".equals(condition.getType()) && !"Unknown".equals(condition.getStatus())) {
                 condition.setStatus("Unknown");
                 condition.setReason(REASON);
                 condition.setMessage(MESSAGE);
