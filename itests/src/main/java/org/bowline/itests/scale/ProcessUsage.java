@@ -25,6 +25,12 @@ import org.bowline.itests.ExternalProgram;
  * @param rss the resident set size in KB
  */
 public record ProcessUsage(Map<String, Integer> threads, int files, int sockets, long heap, long rss) {
+    /**
+     * The JVM option for agents whose heaps are compared. Without it, the serial collector leaves up to 6 MiB of
+     * garbage in place as filler arrays, which a class histogram counts as live objects.
+     */
+    public static final String EXACT_HEAP = "-XX:MarkSweepDeadRatio=0";
+
     /** Allows for the JVM's compiler threads and for the thread pools of Jetty and HttpClient. */
     private static final int THREAD_TOLERANCE = 4;
 
@@ -36,12 +42,6 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     private static final long HEAP_TOLERANCE = 6 << 10; // KB: used tokens, caches, classes
 
-    /**
-     * The serial collector compacts completely only in every fourth full collection (MarkSweepAlwaysCompactCount). The
-     * others leave up to 5 % of the old generation as filler arrays, which count as live objects.
-     */
-    private static final int COLLECTIONS = 4;
-
     /** The last line of a class histogram: the number of live objects, and their size in bytes. */
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
@@ -52,20 +52,13 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** Samples a JVM after forcing a garbage collection. */
     public static ProcessUsage of(long pid) throws IOException {
-        long heap = Long.MAX_VALUE;
-        for (int collection = 0; collection < COLLECTIONS; collection++) {
-            heap = Math.min(heap, collectAndCount(pid));
-        }
-        return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
-    }
-
-    /** Collects the garbage and counts the remaining objects in one pause. Returns their size in KB. */
-    private static long collectAndCount(long pid) throws IOException {
-        Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram"));
+        jcmd(pid, "GC.run"); // lets cleaners release unreachable clients before the count
+        Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram")); // collects and counts in one pause
         if (!total.find()) {
             throw new IOException("the class histogram of process " + pid + " has no total");
         }
-        return Long.parseLong(total.group(1)) >> 10;
+        long heap = Long.parseLong(total.group(1)) >> 10;
+        return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
     }
 
     /** The number of sockets that the process has open. */

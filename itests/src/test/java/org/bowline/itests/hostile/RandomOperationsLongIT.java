@@ -67,6 +67,7 @@ class RandomOperationsLongIT {
             // Soft references hold about 12 MB after a start, so the heap would depend on the last power cut.
             site.add(TestAgents.agent(name))
                     .withJvmOption("-XX:SoftRefLRUPolicyMSPerMB=0")
+                    .withJvmOption(ProcessUsage.EXACT_HEAP)
                     .start()
                     .awaitReady();
         }
