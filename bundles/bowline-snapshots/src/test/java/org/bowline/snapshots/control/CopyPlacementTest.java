@@ -115,7 +115,7 @@ class CopyPlacementTest {
         Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.UNUSED);
         Snapshot last = cluster.add(old, RELEASED, 90_000, B, C);
         addTenDays(A, B, C);
-        assertThat(place().get(last)).contains(B, C);
+        assertThat(place().get(last)).containsOnly(A, B, C);
 
         cluster.volumes.remove(1);
         assertThat(place().get(last)).isEmpty();
