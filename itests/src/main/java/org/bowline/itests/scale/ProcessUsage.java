@@ -42,6 +42,12 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     private static final long HEAP_TOLERANCE = 6 << 10; // KB: used tokens, caches, classes
 
+    /**
+     * One collection is not enough: objects with finalizers or cleaners survive the first, and the JVM skips it while a
+     * thread is in a JNI critical region, as during compression.
+     */
+    private static final int COLLECTIONS = 4;
+
     /** The last line of a class histogram: the number of live objects, and their size in bytes. */
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
@@ -52,13 +58,19 @@ public record ProcessUsage(Map<String, Integer> threads, int files, int sockets,
 
     /** Samples a JVM after forcing a garbage collection. */
     public static ProcessUsage of(long pid) throws IOException {
-        jcmd(pid, "GC.run"); // lets cleaners release unreachable clients before the count
+        long heap = Long.MAX_VALUE;
+        for (int i = 0; i < COLLECTIONS; i++) {
+            heap = Math.min(heap, heap(pid));
+        }
+        return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
+    }
+
+    private static long heap(long pid) throws IOException {
         Matcher total = TOTAL.matcher(jcmd(pid, "GC.class_histogram")); // collects and counts in one pause
         if (!total.find()) {
             throw new IOException("the class histogram of process " + pid + " has no total");
         }
-        long heap = Long.parseLong(total.group(1)) >> 10;
-        return new ProcessUsage(threads(pid), open(pid, false), sockets(pid), heap, rss(pid));
+        return Long.parseLong(total.group(1)) >> 10;
     }
 
     /** The number of sockets that the process has open. */

@@ -157,6 +157,7 @@ class RandomOperationsLongIT {
         for (Agent agent : five()) {
             agent.awaitReady();
         }
+        Site.await("the end of all transfers", HEALED, this::runningHostsAreSynced);
         TimeUnit.SECONDS.sleep(45); // all pools stop their idle threads within 30 s
         Map<Agent, ProcessUsage> all = new LinkedHashMap<>();
         for (Agent agent : five()) {
@@ -165,6 +166,15 @@ class RandomOperationsLongIT {
             all.put(agent, usage);
         }
         return all;
+    }
+
+    private boolean runningHostsAreSynced() throws IOException {
+        for (JsonNode row : leader.rest().get("/hosts").path("items")) {
+            if (!row.path("name").asText().equals(stolen.name()) && !Site.synced(row)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void runRandomOperation() throws Exception {
