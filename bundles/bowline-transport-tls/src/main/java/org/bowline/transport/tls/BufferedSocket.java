@@ -45,6 +45,27 @@ final class BufferedSocket extends Socket {
         return output;
     }
 
+    /**
+     * Closes the socket and drops its buffers. JSSE's socket has a finalizer, so everything that it references survives
+     * even a full garbage collection once.
+     */
+    @Override
+    public void close() throws IOException {
+        try {
+            super.close(); // first, because a blocked write holds the output's lock
+        } finally {
+            input.buffer = NONE;
+            output.discard();
+        }
+    }
+
+    /** The size of the allocated buffers, in bytes. */
+    int allocated() {
+        synchronized (output) {
+            return input.buffer.length + output.buffer.length;
+        }
+    }
+
     /** Writes to the TLS stream layered on this socket, and sends the resulting records in one batch. */
     void writeThrough(OutputStream tls, byte[] from, int offset, int length) throws IOException {
         if (length < 2 * LARGE) {
@@ -62,19 +83,23 @@ final class BufferedSocket extends Socket {
     /** The buffered input. It needs no locking, because JSSE allows only one thread to read at a time. */
     private final class Input extends BulkInputStream {
 
-        private byte[] buffer = NONE;
+        private volatile byte[] buffer = NONE; // any thread can close the socket
         private int start;
         private int end;
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (start == end) {
-                InputStream tcp = BufferedSocket.super.getInputStream();
-                if ((buffer.length == 0 && length < LARGE) || length == 0) {
+            byte[] data = buffer;
+            if (start == end || data.length == 0) {
+                InputStream tcp = BufferedSocket.super.getInputStream(); // fails if the socket is closed
+                if ((data.length == 0 && length < LARGE) || length == 0) {
                     return tcp.read(into, offset, length);
                 }
-                buffer = buffer.length == 0 ? new byte[BUFFER] : buffer;
-                int count = tcp.read(buffer);
+                if (data.length == 0) {
+                    data = new byte[BUFFER];
+                    buffer = data;
+                }
+                int count = tcp.read(data);
                 if (count < 0) {
                     return count;
                 }
@@ -82,7 +107,7 @@ final class BufferedSocket extends Socket {
                 end = count;
             }
             int count = Math.min(length, end - start);
-            System.arraycopy(buffer, start, into, offset, count);
+            System.arraycopy(data, start, into, offset, count);
             start += count;
             return count;
         }
@@ -116,6 +141,13 @@ final class BufferedSocket extends Socket {
         synchronized void release() throws IOException {
             holding = false;
             send();
+        }
+
+        /** Keeps held data, so that {@link #release} reports the failure to send it. */
+        synchronized void discard() {
+            if (filled == 0) {
+                buffer = NONE;
+            }
         }
 
         private void send() throws IOException {
