@@ -60,7 +60,6 @@ import org.slf4j.LoggerFactory;
         service = {Replicator.class, ProtocolHandler.class})
 public final class Replicator implements ProtocolHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
-    private static final String INCOMPLETE = "no reachable host has all of its chunks";
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(2);
     private static final Duration TURN =
@@ -68,6 +67,14 @@ public final class Replicator implements ProtocolHandler {
 
     private static final class TurnEndedException extends IOException {
         private static final long serialVersionUID = 1L;
+    }
+
+    private static final class MissingChunksException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        MissingChunksException() {
+            super("no reachable host has all of its chunks");
+        }
     }
 
     /** What decides whether this host has all of its copies. It is cheap to compare. */
@@ -207,7 +214,7 @@ public final class Replicator implements ProtocolHandler {
                     unfinished.add(snapshot.source().claim());
                 }
             } catch (IOException e) {
-                recordFailure(snapshot, last, SnapshotRefusals.detail(e));
+                recordFailure(snapshot, last, e);
             }
         }
         if (!unfinished.isEmpty()) {
@@ -229,11 +236,12 @@ public final class Replicator implements ProtocolHandler {
         }
     }
 
-    private void recordFailure(Snapshot snapshot, @Nullable Failure last, String reason) {
+    private void recordFailure(Snapshot snapshot, @Nullable Failure last, IOException cause) {
+        String reason = SnapshotRefusals.detail(cause);
         Backoff backoff =
                 last == null ? new Backoff(System::nanoTime, Duration.ofSeconds(1), MAX_RETRY_DELAY) : last.backoff();
         backoff.recordFailure();
-        boolean expected = reason.equals(INCOMPLETE)
+        boolean expected = cause instanceof MissingChunksException
                 && snapshot.isRecovered()
                 && !catalog.copies().isAvailable(snapshot);
         failures.put(assigned(snapshot), new Failure(backoff, reason, expected));
@@ -281,10 +289,10 @@ public final class Replicator implements ProtocolHandler {
         Collections.shuffle(sources);
         sources.sort(Comparator.comparing(host -> !copies.of(snapshot).contains(host)
                 && !host.equals(snapshot.source().host())));
-        String problem = INCOMPLETE;
+        IOException problem = new MissingChunksException();
         for (Iterator<HostId> next = sources.iterator(); !TreeWalk.isComplete(store, snapshot.root()); ) {
             if (!next.hasNext()) {
-                throw new IOException(problem);
+                throw problem;
             }
             HostId source = next.next();
             try {
@@ -295,7 +303,8 @@ public final class Replicator implements ProtocolHandler {
                 if (full || closed || e instanceof TurnEndedException) {
                     throw e;
                 }
-                problem = "cannot fetch from " + group.view().name(source) + ": " + SnapshotRefusals.detail(e);
+                problem = new IOException(
+                        "cannot fetch from " + group.view().name(source) + ": " + SnapshotRefusals.detail(e), e);
             }
         }
     }

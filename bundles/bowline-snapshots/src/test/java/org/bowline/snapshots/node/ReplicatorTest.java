@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.bowline.api.content.Digest;
 import org.bowline.base.process.FileTree;
 import org.bowline.snapshots.TestSite;
 import org.bowline.snapshots.state.Snapshot;
@@ -124,5 +125,32 @@ class ReplicatorTest {
 
         awaitCopy(b, snapshot);
         assertThat(canRead(b, snapshot)).isTrue();
+    }
+
+    /** Assigns a snapshot to host a without storing any of its chunks. */
+    private Snapshot addWithoutChunks(Snapshot.Trigger trigger) throws IOException {
+        Snapshot.Contents contents =
+                new Snapshot.Contents(new Digest(Digest.PREFIX + "0".repeat(64)), Instant.now(), 0, 0);
+        Source volume = new Source("shop/lost", "pvc-2", a.id);
+        a.catalog.edit(edit -> edit.add("lost", trigger, volume, contents, List.of(a.id)));
+        return a.catalog.index().ofClaim("shop/lost").get(0);
+    }
+
+    @Test
+    void anIncompleteSnapshotIsAProblemOfItsHolder() throws IOException {
+        addWithoutChunks(MANUAL);
+
+        await().untilAsserted(() -> assertThat(a.catalog.copies().problem(a.id)).contains("chunks"));
+    }
+
+    @Test
+    void anIncompleteRecoveredSnapshotIsNotAProblemOfItsHolder() throws IOException {
+        Snapshot recovered = addWithoutChunks(Snapshot.Trigger.RECOVERED);
+
+        awaitCopy(a, take(a, b));
+        awaitCopy(a, take(a, b)); // needs another round, so the round that tried the recovered snapshot has finished
+
+        assertThat(a.catalog.copies().isAvailable(recovered)).isFalse();
+        assertThat(a.catalog.copies().problem(a.id)).isEmpty();
     }
 }
