@@ -37,15 +37,12 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
                     .findFirst()
                     .orElse(null);
             for (Snapshot snapshot : snapshots) {
-                holders.put(
-                        snapshot,
-                        kept.contains(snapshot)
-                                ? holders(snapshot, snapshot.equals(newest), essential.contains(snapshot))
-                                : Set.of());
+                boolean replenish = snapshot.equals(newest) || isReleasedAndLacksCopies(snapshot, essential);
+                holders.put(snapshot, kept.contains(snapshot) ? holders(snapshot, replenish) : Set.of());
             }
         }
         for (Snapshot recovered : cluster.snapshots().find(Snapshot::isRecovered)) {
-            holders.put(recovered, holders(recovered, false, true));
+            holders.put(recovered, holders(recovered, false));
             essential.add(recovered);
         }
         for (HostId host : evict) {
@@ -63,18 +60,19 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         }
     }
 
-    /**
-     * The newest snapshot is copied again when a holder is lost; the others only when it leaves the cluster. A volume's
-     * last snapshot also gets the copies that it never had.
-     */
-    private Set<HostId> holders(Snapshot snapshot, boolean newest, boolean essential) {
+    /** No later snapshot follows a volume's last one, which may have been taken while the other nodes were down. */
+    private boolean isReleasedAndLacksCopies(Snapshot snapshot, Set<Snapshot> essential) {
+        boolean tooFewHolders = essential.contains(snapshot)
+                && snapshot.holders().size() <= cluster.policy().copies();
+        return snapshot.trigger() == Trigger.RELEASED && (!snapshot.copied() || tooFewHolders);
+    }
+
+    /** @param replenish whether to make up for lost or missing copies even if no holder leaves the cluster */
+    private Set<HostId> holders(Snapshot snapshot, boolean replenish) {
         Set<HostId> hosts = new HashSet<>(snapshot.holders().keySet());
         List<HostId> complete = cluster.copies().of(snapshot);
         boolean holderLeaves = !hosts.stream().allMatch(cluster::isStaying);
-        // No later snapshot follows a volume's last one, which may have been taken while the other nodes were down.
-        boolean tooFewHolders = essential && hosts.size() <= cluster.policy().copies();
-        boolean lacksCopies = snapshot.trigger() == Trigger.RELEASED && (!snapshot.copied() || tooFewHolders);
-        if (!complete.isEmpty() && (newest || holderLeaves || lacksCopies)) {
+        if (!complete.isEmpty() && (replenish || holderLeaves)) {
             hosts.addAll(additionalHolders(snapshot));
         }
         if (complete.stream().anyMatch(cluster::isStaying)) {
