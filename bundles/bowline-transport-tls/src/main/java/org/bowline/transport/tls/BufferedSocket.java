@@ -50,20 +50,18 @@ final class BufferedSocket extends Socket {
      * even a full garbage collection once.
      */
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         try {
-            super.close(); // first, because a blocked write holds the output's lock
+            super.close(); // first, because a blocked read or write holds its stream's lock
         } finally {
-            input.buffer = NONE;
+            input.discard();
             output.discard();
         }
     }
 
-    /** The size of the allocated buffers, in bytes. */
+    /** The size of the allocated buffers, in bytes. Call it only while no thread reads or writes. */
     int allocated() {
-        synchronized (output) {
-            return input.buffer.length + output.buffer.length;
-        }
+        return input.buffer.length + output.buffer.length;
     }
 
     /** Writes to the TLS stream layered on this socket, and sends the resulting records in one batch. */
@@ -80,26 +78,27 @@ final class BufferedSocket extends Socket {
         }
     }
 
-    /** The buffered input. It needs no locking, because JSSE allows only one thread to read at a time. */
+    /** The buffered input. JSSE allows only one thread to read at a time, but any thread can close the socket. */
     private final class Input extends BulkInputStream {
 
-        private volatile byte[] buffer = NONE; // any thread can close the socket
+        private byte[] buffer = NONE;
         private int start;
         private int end;
 
+        synchronized void discard() {
+            buffer = NONE;
+            start = end;
+        }
+
         @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            byte[] data = buffer;
-            if (start == end || data.length == 0) {
+        public synchronized int read(byte[] into, int offset, int length) throws IOException {
+            if (start == end) {
                 InputStream tcp = BufferedSocket.super.getInputStream(); // fails if the socket is closed
-                if ((data.length == 0 && length < LARGE) || length == 0) {
+                if ((buffer.length == 0 && length < LARGE) || length == 0) {
                     return tcp.read(into, offset, length);
                 }
-                if (data.length == 0) {
-                    data = new byte[BUFFER];
-                    buffer = data;
-                }
-                int count = tcp.read(data);
+                buffer = buffer.length == 0 ? new byte[BUFFER] : buffer;
+                int count = tcp.read(buffer);
                 if (count < 0) {
                     return count;
                 }
@@ -107,7 +106,7 @@ final class BufferedSocket extends Socket {
                 end = count;
             }
             int count = Math.min(length, end - start);
-            System.arraycopy(data, start, into, offset, count);
+            System.arraycopy(buffer, start, into, offset, count);
             start += count;
             return count;
         }
@@ -134,7 +133,7 @@ final class BufferedSocket extends Socket {
         private boolean holding;
 
         synchronized void hold() {
-            buffer = buffer.length == 0 ? new byte[BUFFER] : buffer;
+            buffer = buffer.length == 0 && !isClosed() ? new byte[BUFFER] : buffer;
             holding = true;
         }
 
@@ -143,11 +142,9 @@ final class BufferedSocket extends Socket {
             send();
         }
 
-        /** Keeps held data, so that {@link #release} reports the failure to send it. */
+        /** Keeps the count of held bytes, so that {@link #release} fails on the closed socket if any were lost. */
         synchronized void discard() {
-            if (filled == 0) {
-                buffer = NONE;
-            }
+            buffer = NONE;
         }
 
         private void send() throws IOException {
