@@ -103,10 +103,10 @@ function VolumesPage() {
         {!volumes && !failed && <Loading text="Reading the volumes" />}
         {volumes && all.length === 0 && <p>No application has a volume.</p>}
         {volumes && all.length > 0 && (
-        <dl class="facts">
-          <StatusAge status={volumes} stale={stale} />
-        </dl>
-      )}
+          <dl class="facts">
+            <StatusAge status={volumes} stale={stale} />
+          </dl>
+        )}
         {all.length > 0 && (
           <Table label="Volumes" columns={['Claim', 'Node', 'State', 'Newest copy']} actions>
             {all.map((volume) => (
