@@ -42,6 +42,7 @@ class KubernetesUiLongIT {
                 LocalUi ui = chromium.signedIn(host, "/cluster", PASSWORD);
                 create(site, ui);
                 use(site, ui, files);
+                freezeApiServer(site, host, ui);
                 restart(site, host, ui);
                 delete(site, host, ui);
             }
@@ -80,6 +81,19 @@ class KubernetesUiLongIT {
         ui.lookNarrow("kubernetes-running");
         ui.press("containerd: running. Show its log on edge-1");
         ui.checkAndDismiss("kubernetes-log", "level=info");
+    }
+
+    private static void freezeApiServer(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
+        ui.menu("Volumes");
+        ui.see("default/notes");
+        site.on(host, "pkill -STOP -x kube-apiserver");
+        ui.see(Site.TIMEOUT, "The protection of the volume default/notes is unknown");
+
+        assertThat(ui.find("td[data-label='Newest copy']").allTextContents()).containsOnly("Unknown");
+
+        site.on(host, "pkill -CONT -x kube-apiserver");
+        site.awaitSettled();
+        ui.go("/cluster");
     }
 
     private static void restart(KubernetesSite site, Agent host, LocalUi ui) throws IOException {

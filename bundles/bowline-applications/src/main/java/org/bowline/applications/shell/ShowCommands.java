@@ -47,6 +47,10 @@ public final class ShowCommands {
                 health == Health.PENDING || health == Health.NOT_INSTALLED);
     }
 
+    static String readyPods(ApplicationStatus status) {
+        return status.health() == Health.UNKNOWN ? "unknown" : status.ready() + "/" + status.desired();
+    }
+
     /** {@code app:list} */
     @Service
     @RequiresRole(Role.VIEWER)
@@ -62,11 +66,7 @@ public final class ShowCommands {
                     .wide(
                             "status-age",
                             one -> one.ageSeconds().map(age -> age + " s").orElse(""))
-                    .column(
-                            "ready",
-                            one -> one.health() == ApplicationStatus.Health.UNKNOWN
-                                    ? "unknown"
-                                    : one.ready() + "/" + one.desired())
+                    .column("ready", ShowCommands::readyPods)
                     .column(
                             "url",
                             one -> one.links().stream()

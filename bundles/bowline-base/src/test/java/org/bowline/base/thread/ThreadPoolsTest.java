@@ -1,11 +1,16 @@
 package org.bowline.base.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +42,20 @@ class ThreadPoolsTest {
         ThreadPools.schedule(timer, ThreadPoolsTest::fail, Duration.ZERO);
 
         assertThat(reported.poll(1, TimeUnit.MINUTES)).hasMessage("broken");
+    }
+
+    @Test
+    void anAwaitedPoolFinishesQueuedTasksAfterShutdownAndRejectsNewOnes() throws Exception {
+        ExecutorService pool = ThreadPools.awaited("bowline-test", 1);
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        pool.execute(released::join);
+        Future<String> queued = pool.submit(() -> "done");
+
+        pool.shutdown();
+        released.complete(null);
+
+        assertThat(queued.get(1, TimeUnit.MINUTES)).isEqualTo("done");
+        assertThatThrownBy(() -> pool.submit(() -> "late")).isInstanceOf(RejectedExecutionException.class);
     }
 
     private static void fail() {

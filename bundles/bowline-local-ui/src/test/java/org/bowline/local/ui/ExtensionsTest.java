@@ -1,6 +1,7 @@
 package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -120,5 +121,18 @@ class ExtensionsTest extends PageTest {
 
         broken.keySet().forEach(agent::uninstall);
         browser.seeNo("The UI of");
+    }
+
+    @Test
+    void theAgeOfAStatusKeepsCountingWithoutANewResponse() throws Exception {
+        installHello("""
+                import { h, StatusAge } from 'bowline';
+                var props = { status: { ageSeconds: 1000 }, stale: false };
+                export default { pages: [{ path: '/hello', title: 'Hello', component: () => h(StatusAge, props) }] };
+                """);
+
+        browser.open("/hello").see("Status age");
+
+        await().untilAsserted(() -> assertThat(browser.text()).containsPattern("1[0-9]{2}[1-9] s"));
     }
 }

@@ -189,6 +189,19 @@ class NodeLossApiIT {
     }
 
     @Test
+    void aNodeThatIsAlreadyMarkedKeepsItsTransitionTime() throws IOException {
+        report(WORKER);
+        Node marked = api.resource(node).get();
+        marked.getStatus().getConditions().get(0).setLastTransitionTime("2020-01-01T00:00:00Z");
+        api.resource(marked).updateStatus();
+
+        report();
+        report(WORKER);
+
+        assertThat(api.resource(node).get().getStatus()).isEqualTo(marked.getStatus());
+    }
+
+    @Test
     void aReportStopsWhenTheHostReturns() throws IOException {
         Pod later =
                 makeReady(api.resource(TestObjects.pod("later", WORKER, "app")).create());
