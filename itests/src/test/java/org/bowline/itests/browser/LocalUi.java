@@ -126,7 +126,11 @@ final class LocalUi {
     /** Waits until the button is enabled, which happens only after the plan has loaded. */
     void press(String name) {
         awaitOpen(name, Duration.ofMillis(TIMEOUT));
-        button(name).click();
+        click(button(name));
+    }
+
+    private void click(Locator target) {
+        Rendering.diagnoseTimeout(page, target::click);
     }
 
     /** Waits for the page to come back after a host restart, and signs in again if necessary. */
@@ -144,17 +148,16 @@ final class LocalUi {
 
     /** Opens a page from the Main Menu. */
     void menu(String name) {
-        page.getByRole(
+        click(page.getByRole(
                         AriaRole.NAVIGATION,
                         new Page.GetByRoleOptions().setName("Main Menu").setExact(true))
-                .getByText(name)
-                .click();
+                .getByText(name));
     }
 
     /** Selects an entry from the three-dot menu next to the host's address. */
     void choose(String host, String entry) {
         press("Actions for " + host);
-        entry(entry).click();
+        click(entry(entry));
     }
 
     /** Finds an entry in the open menu. The name of a disabled entry includes the reason. */
@@ -199,12 +202,12 @@ final class LocalUi {
 
     /** Clicks a download link, and waits until the download is complete. */
     Path download(String link) {
-        return page.waitForDownload(() -> named(AriaRole.LINK, link).click()).path();
+        return page.waitForDownload(() -> click(named(AriaRole.LINK, link))).path();
     }
 
     /** Expands the section with the given summary. */
     void unfold(String text) {
-        page.locator("summary").getByText(text).click();
+        click(page.locator("summary").getByText(text));
     }
 
     /** Drags and drops a file onto the page. */

@@ -6,8 +6,8 @@ import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ScreenshotAnimations;
-import com.microsoft.playwright.options.ViewportSize;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -54,25 +54,28 @@ final class PageCheck {
     /** Checks the current window size, and then narrower ones. Resizing closes any open menu. */
     void allWidths(String name) {
         bothThemes(name, new Page.ScreenshotOptions());
-        ViewportSize wide = page.viewportSize();
-        try {
-            for (int width : NARROW) {
-                page.setViewportSize(width, wide.height);
-                assertThat((String) page.evaluate(CUT_OFF))
-                        .as("clipped elements on %s at %d px", name, width)
-                        .isEmpty();
-            }
-        } finally {
-            page.setViewportSize(wide.width, wide.height);
+        int original = page.viewportSize().width;
+        List<String> clipped = new ArrayList<>();
+        for (int width : NARROW) {
+            resize(width);
+            ((String) page.evaluate(CUT_OFF)).lines().forEach(line -> clipped.add("at " + width + " px, " + line));
         }
+        resize(original);
+        assertThat(clipped).as("clipped elements on %s", name).isEmpty();
     }
 
     /** Takes full-page screenshots and runs axe at phone width. */
     void telephone(String name) {
-        ViewportSize wide = page.viewportSize();
-        page.setViewportSize(PHONE_WIDTH, wide.height);
+        int original = page.viewportSize().width;
+        resize(PHONE_WIDTH);
         bothThemes(name + "-narrow", new Page.ScreenshotOptions().setFullPage(true));
-        page.setViewportSize(wide.width, wide.height);
+        resize(original);
+    }
+
+    /** Waits until the page is rendered, so that the next resize or click does not overlap this resize. */
+    private void resize(int width) {
+        page.setViewportSize(width, page.viewportSize().height);
+        Rendering.awaitStable(page);
     }
 
     /**
@@ -86,7 +89,8 @@ final class PageCheck {
         for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
             page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
             String file = name + "-" + scheme.name().toLowerCase(Locale.ROOT);
-            page.screenshot(how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png")));
+            how.setAnimations(ScreenshotAnimations.DISABLED).setPath(SHOTS.resolve(file + ".png"));
+            Rendering.diagnoseTimeout(page, () -> page.screenshot(how));
             boolean allRules = scheme == ColorScheme.LIGHT; // the themes differ only in their colours
             assertThat((String) page.evaluate(VIOLATIONS, allRules))
                     .as("axe violations on %s", file)
