@@ -23,7 +23,7 @@ packages=(
     iproute2 iptables nftables util-linux e2fsprogs mount                          # simulated hosts and disks
     etcd-server etcd-client containerd runc containernetworking-plugins catatonit  # Kubernetes bundles
     busybox-static postgresql skopeo docker-registry age                           # applications and backups
-    chromium fonts-dejavu-core                                                     # the Local UI
+    chromium-headless-shell fonts-dejavu-core                                      # the Local UI
 )
 
 usage() {

@@ -513,7 +513,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Needs an installed Chromium: -Dbrowser.executable=... where it is not /usr/bin/chromium. -->
+      <!-- Needs /usr/bin/chromium-headless-shell, or another Chromium in -Dbrowser.executable=... -->
       <id>browser</id>
       <properties>
         <tests.unit.skip>true</tests.unit.skip>

@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 
-/** The installed Chromium in headless mode. Not thread-safe. */
+/**
+ * The installed headless shell of Chromium. Unlike the full browser, it has no window with a toolbar that a page's
+ * frames must be synchronized with. Not thread-safe.
+ */
 final class Chromium implements AutoCloseable {
-    private static final String EXECUTABLE = System.getProperty("browser.executable", "/usr/bin/chromium");
+    private static final String EXECUTABLE =
+            System.getProperty("browser.executable", "/usr/bin/chromium-headless-shell");
     private static final int WIDTH = 1440;
     private static final int HEIGHT = 900;
 
