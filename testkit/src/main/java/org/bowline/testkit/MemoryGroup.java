@@ -108,10 +108,7 @@ public final class MemoryGroup implements Group {
             trust.replace(
                     now.members().stream()
                             .map(member -> new TrustedHost(
-                                    member.id(),
-                                    member.facts().name(),
-                                    member.key(),
-                                    member.facts().endpoints()))
+                                    member.id(), member.key(), member.facts().endpoints()))
                             .toList(),
                     now.revision());
         } catch (IOException e) {

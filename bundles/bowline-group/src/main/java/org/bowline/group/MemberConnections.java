@@ -102,7 +102,7 @@ final class MemberConnections {
 
     private static TrustedHost trusted(Member member) {
         List<Endpoint> endpoints = member.facts().endpoints();
-        return new TrustedHost(member.id(), member.facts().name(), member.key(), endpoints);
+        return new TrustedHost(member.id(), member.key(), endpoints);
     }
 
     private void configurePeers(Membership membership, GroupState state) {

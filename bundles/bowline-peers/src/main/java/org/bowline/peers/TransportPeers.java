@@ -52,7 +52,7 @@ public final class TransportPeers implements Peers {
         DialRoute route = knownAddresses.route(host);
         if (route.all().isEmpty()) {
             knownAddresses.missed(member);
-            throw new IOException("host " + host.name() + " has no known endpoint");
+            throw new IOException("host " + member + " has no known endpoint");
         }
         long deadline = System.nanoTime() + openTimeout.toNanos();
         List<String> causes = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class TransportPeers implements Peers {
             }
         }
         knownAddresses.missed(member);
-        IOException failed = new IOException("cannot connect to " + host.name() + ": " + String.join("; ", causes));
+        IOException failed = new IOException("cannot connect to " + member + ": " + String.join("; ", causes));
         failures.forEach(failed::addSuppressed);
         throw failed;
     }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.identity.TrustedHost;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Transport;
@@ -102,15 +101,12 @@ class PeersTest {
     }
 
     @Test
-    void theErrorNamesTheHostAndListsEveryFailedEndpointWithItsCause() {
+    void theErrorListsEveryFailedEndpointWithItsCause() {
         Endpoint nobody = network.reserve();
         Endpoint otherTransport = new Endpoint("ssh", "127.0.0.1", 1);
-        TrustedHost named =
-                new TrustedHost(there.id(), "edge-2", there.identity.key(), List.of(otherTransport, nobody));
-        here.trust.replace(List.of(named), 1);
+        here.trust.replace(List.of(there.identity.trusted(otherTransport, nobody)), 1);
 
         assertThatThrownBy(() -> here.peers().open(there.id(), "feed/1"))
-                .hasMessageContaining("edge-2")
                 .hasMessageContaining(otherTransport + ": transport ssh")
                 .hasMessageContaining(nobody + ": nothing is listening");
     }

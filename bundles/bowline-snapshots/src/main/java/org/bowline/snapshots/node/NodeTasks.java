@@ -163,8 +163,7 @@ public final class NodeTasks implements ProtocolHandler {
         for (long begin = System.nanoTime(); System.nanoTime() - begin < TIMEOUT.toNanos(); ) {
             watcher.check();
             long start = System.nanoTime();
-            Reply reply =
-                    host.equals(group.view().self()) ? poll(method, call) : rpc.call(host, method, call, Reply.class);
+            Reply reply = host.equals(group.view().self()) ? poll(method, call) : pollRemote(host, method, call);
             if (reply.failure() != null) {
                 throw new RefusedException(
                         SnapshotRefusals.FAILED,
@@ -178,6 +177,16 @@ public final class NodeTasks implements ProtocolHandler {
         throw new RefusedException(
                 SnapshotRefusals.FAILED,
                 "%s did not finish within %d hours".formatted(group.view().name(host), TIMEOUT.toHours()));
+    }
+
+    private Reply pollRemote(HostId host, Method method, Call call) throws IOException {
+        try {
+            return rpc.call(host, method, call, Reply.class);
+        } catch (RefusedException | InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("The request to " + group.view().name(host) + " failed: " + e.getMessage(), e);
+        }
     }
 
     @Override
