@@ -271,7 +271,7 @@ class VotersMoveTest {
             a.write("new");
 
             await().untilAsserted(() -> assertThat(b.texts()).containsExactly("new"));
-            assertThat(upper).doesNotExist();
+            await().untilAsserted(() -> assertThat(upper).doesNotExist());
             assertThat(b.groupsOnDisk()).hasSize(2); // deleted at the next start
         } finally {
             for (String kept : b.groupsOnDisk()) {
