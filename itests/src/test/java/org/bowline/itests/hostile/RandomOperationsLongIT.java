@@ -1,6 +1,7 @@
 package org.bowline.itests.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -127,15 +128,13 @@ class RandomOperationsLongIT {
         operateUnderAttack(content, LENGTH.dividedBy(6)); // pools and caches reach their steady size
         Map<Agent, ProcessUsage> warm = usage(); // without the attack, whose buffers would hide a leak
         operateUnderAttack(content, LENGTH.dividedBy(6));
-        usage().forEach((agent, now) ->
-                assertThat(now.growth(warm.get(agent))).as(agent.name()).isEmpty());
+        awaitNoGrowth(warm);
 
         powerCuts = true;
         operateUnderAttack(content, LENGTH.multipliedBy(2).dividedBy(3));
         settle();
 
-        usage().forEach((agent, now) ->
-                assertThat(now.growth(warm.get(agent))).as(agent.name()).isEmpty());
+        awaitNoGrowth(warm);
     }
 
     private void operateUnderAttack(String content, Duration length) throws Exception {
@@ -153,12 +152,24 @@ class RandomOperationsLongIT {
         }
     }
 
+    /** Waits for the pools to shrink, because Jetty stops only one thread per idle timeout. A leak never shrinks. */
+    private static void awaitNoGrowth(Map<Agent, ProcessUsage> warm) {
+        warm.forEach((agent, before) -> await().atMost(HEALED)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> {
+                    ProcessUsage now = ProcessUsage.of(agent);
+                    assertThat(now.growth(before)).as(agent.name()).isEmpty();
+                    System.out.println(agent.name() + ": " + now);
+                }));
+    }
+
     private Map<Agent, ProcessUsage> usage() throws Exception {
         for (Agent agent : five()) {
             agent.awaitReady();
         }
         Site.await("the end of all transfers", HEALED, this::runningHostsAreSynced);
-        TimeUnit.SECONDS.sleep(45); // all pools stop their idle threads within 30 s
+        TimeUnit.SECONDS.sleep(45); // the agent's own pools stop their idle threads within 30 s
         Map<Agent, ProcessUsage> all = new LinkedHashMap<>();
         for (Agent agent : five()) {
             ProcessUsage usage = ProcessUsage.of(agent);
