@@ -218,6 +218,11 @@ class GroupSettingsTest {
                 Map.of("http", List.of("http://proxy.example"), "user", List.of("site"), "password", List.of("one"));
         leader.settings.change(PROXY, first, Settings.ANY_REVISION, SettingsTestHost.ANN);
         Map<String, List<String>> mine = Map.of("password", List.of("two"));
+        // The warning changes until both hosts have published their reports.
+        await().untilAsserted(() -> assertThat(leader.settings.plan(PROXY, mine).warnings())
+                .singleElement()
+                .asString()
+                .contains("any host"));
         Plan shown = leader.settings.plan(PROXY, mine);
         assertThat(leader.settings.plan(PROXY, Map.of("password", List.of("guess"))))
                 .isEqualTo(shown);
