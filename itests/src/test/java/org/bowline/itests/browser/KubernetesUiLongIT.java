@@ -87,11 +87,21 @@ class KubernetesUiLongIT {
         ui.menu("Volumes");
         ui.see("default/notes");
         site.on(host, "pkill -STOP -x kube-apiserver");
-        ui.see(Site.TIMEOUT, "The protection of the volume default/notes is unknown");
+        try {
+            ui.see(Site.TIMEOUT, "The protection of the volume default/notes is unknown");
 
-        assertThat(ui.find("td[data-label='Newest copy']").allTextContents()).containsOnly("Unknown");
+            assertThat(ui.find("td[data-label='Newest copy']").allTextContents())
+                    .containsOnly("Unknown");
+        } finally {
 
-        site.on(host, "pkill -CONT -x kube-apiserver");
+            site.on(host, "pkill -CONT -x kube-apiserver");
+        }
+        await().pollInSameThread()
+                .atMost(Site.TIMEOUT)
+                .untilAsserted(
+                        () -> assertThat(ui.find("td[data-label='Newest copy']").allTextContents())
+                                .isNotEmpty()
+                                .doesNotContain("Unknown"));
         site.awaitSettled();
         ui.go("/cluster");
     }

@@ -36,13 +36,13 @@ final class Rendering {
         } catch (TimeoutError e) {
             return "does not respond: a script or the renderer process is blocked";
         }
-        Object visibility = page.evaluate("document.visibilityState");
+
         try {
             root.waitForElementState(
                     ElementState.STABLE, new ElementHandle.WaitForElementStateOptions().setTimeout(PROBE_TIMEOUT));
-            return "is %s, runs scripts and renders frames".formatted(visibility);
+            return "runs scripts and renders frames";
         } catch (TimeoutError e) {
-            return "is %s and runs scripts, but renders no stable frames".formatted(visibility);
+            return "runs scripts, but renders no stable frames";
         }
     }
 }

@@ -168,7 +168,11 @@ class RandomOperationsLongIT {
         for (Agent agent : five()) {
             agent.awaitReady();
         }
-        Site.await("the end of all transfers", HEALED, this::runningHostsAreSynced);
+        linkStandaloneHosts();
+        await("the end of all transfers")
+                .atMost(HEALED)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(this::runningHostsAreSynced);
         TimeUnit.SECONDS.sleep(45); // the agent's own pools stop their idle threads within 30 s
         Map<Agent, ProcessUsage> all = new LinkedHashMap<>();
         for (Agent agent : five()) {
@@ -177,6 +181,16 @@ class RandomOperationsLongIT {
             all.put(agent, usage);
         }
         return all;
+    }
+
+    /** Completes the links that a fault has interrupted. */
+    private void linkStandaloneHosts() throws IOException {
+        for (Agent follower : followers) {
+            if (!follower.rest().get("/link").path("follower").asBoolean()) {
+                Site.awaitStandalone(follower);
+                Site.link(follower, Site.token(leader), HEALED);
+            }
+        }
     }
 
     private boolean runningHostsAreSynced() throws IOException {
@@ -300,12 +314,7 @@ class RandomOperationsLongIT {
                                 .send("DELETE", gone + "?forget=true", BodyPublishers.noBody())
                                 .status()
                         < 300);
-        for (Agent follower : followers) {
-            if (!follower.rest().get("/link").path("follower").asBoolean()) {
-                Site.awaitStandalone(follower);
-                Site.link(follower, Site.token(leader), HEALED);
-            }
-        }
+        linkStandaloneHosts();
         for (Agent agent : five()) {
             Site.awaitHosts(agent, 5, RandomOperationsLongIT::isHealthyAndSynced, "five healthy, Synced hosts", HEALED);
             Site.awaitSame(leader, agent);
