@@ -44,7 +44,7 @@
     <module>bowline-time</module>
     <module>bowline-join-tokens</module>
     <module>bowline-applications</module>
-    <module>bowline-snapshots</module>
+    <module>bowline-volumes</module>
   </modules>
 
   <!-- For a module with src/main/ui or docs; see docs/ui-extensions.md. -->

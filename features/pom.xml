@@ -125,7 +125,7 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
-      <artifactId>bowline-snapshots</artifactId>
+      <artifactId>bowline-volumes</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>

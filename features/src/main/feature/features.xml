@@ -31,7 +31,7 @@
     <feature version="${project.version}">bowline-shell</feature>
     <feature version="${project.version}">bowline-registry</feature>
     <feature version="${project.version}">bowline-applications</feature>
-    <feature version="${project.version}">bowline-snapshots</feature>
+    <feature version="${project.version}">bowline-volumes</feature>
   </feature>
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
@@ -183,11 +183,11 @@
     <bundle>mvn:org.bowline/bowline-applications/${project.version}</bundle>
   </feature>
 
-  <feature name="bowline-snapshots" version="${project.version}" description="Snapshots and restores volumes">
+  <feature name="bowline-volumes" version="${project.version}" description="Provisions and protects volumes">
     <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
     <bundle dependency="true">mvn:com.github.luben/zstd-jni/${version.zstd}</bundle>
     <bundle dependency="true">mvn:net.java.dev.jna/jna/${version.jna}</bundle>
-    <bundle>mvn:org.bowline/bowline-snapshots/${project.version}</bundle>
+    <bundle>mvn:org.bowline/bowline-volumes/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-time" version="${project.version}" description="Serves the leaders' time to the group">

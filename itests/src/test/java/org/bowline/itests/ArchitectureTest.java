@@ -53,7 +53,7 @@ class ArchitectureTest {
             Map.entry("update", 6),
             Map.entry("driver", 8),
             Map.entry("applications", 9),
-            Map.entry("snapshots", 9),
+            Map.entry("volumes", 9),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
             Map.entry("power", 7),
@@ -79,7 +79,7 @@ class ArchitectureTest {
             "org.bouncycastle",
             "identity|driver-kubernetes",
             "io.fabric8",
-            "kubernetes-client|driver-kubernetes|applications|snapshots",
+            "kubernetes-client|driver-kubernetes|applications|volumes",
             "org.apache.sshd",
             "transport-ssh",
             "org.apache.ratis",
@@ -87,9 +87,9 @@ class ArchitectureTest {
             "org.apache.felix.hc",
             "monitoring",
             "com.sun.jna",
-            "snapshots",
+            "volumes",
             "com.github.luben.zstd",
-            "content|snapshots");
+            "content|volumes");
 
     /** Metaphors that must not be used as names, and the terms to use instead. */
     private static final Map<String, String> METAPHORS = Map.ofEntries(

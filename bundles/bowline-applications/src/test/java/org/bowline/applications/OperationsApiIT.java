@@ -148,7 +148,7 @@ class OperationsApiIT extends ModuleFixture {
 
         start(upgrade(""));
         data.unbindSnapshots(snapshots);
-        assertThat(finish(steps)).contains("snapshots module", "Nothing was changed");
+        assertThat(finish(steps)).contains("volumes module", "Nothing was changed");
         assertThat(releases.of(shop)).hasSize(1);
     }
 

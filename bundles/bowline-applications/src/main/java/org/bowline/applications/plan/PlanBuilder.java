@@ -107,7 +107,7 @@ final class PlanBuilder {
 
     /**
      * Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. Every agent has the
-     * snapshots module, so its absence is a restart or a fault, and refuses the upgrade.
+     * volumes module, so its absence is a restart or a fault, and refuses the upgrade.
      */
     void describeSnapshot(Coverage coverage, List<Volume> volumes) {
         Set<String> claims = installedClaims();
@@ -124,7 +124,7 @@ final class PlanBuilder {
                 warn("No snapshot is taken, so the data cannot be rolled back. The namespace " + release.namespace()
                         + " is excluded from snapshots, or uses no local volume");
             case MODULE_STOPPED ->
-                refuse(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, "The snapshots module is not running");
+                refuse(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, "The volumes module is not running");
         }
     }
 

@@ -262,7 +262,7 @@ public final class Planner {
         if (!names.isEmpty() && !data.isAvailable()) {
             plan.refuse(
                     ApplicationRefusals.SNAPSHOTS_UNAVAILABLE,
-                    "Volumes cannot be erased while the snapshots module is not running");
+                    "Volumes cannot be erased while the volumes module is not running");
         }
         return new Planned(
                 plan.buildUninstall(),

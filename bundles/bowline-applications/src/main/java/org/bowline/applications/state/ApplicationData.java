@@ -18,7 +18,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Takes and restores snapshots of an application's volumes through the snapshots module, which may be restarting.
+ * Takes and restores snapshots of an application's volumes through the volumes module, which may be restarting.
  * Thread-safe; calls block.
  */
 @Component(service = ApplicationData.class)
@@ -42,15 +42,15 @@ public final class ApplicationData {
         service.compareAndSet(removed, null);
     }
 
-    /** Returns whether the snapshots module is running. */
+    /** Returns whether the volumes module is running. */
     public boolean isAvailable() {
         return service.get() != null;
     }
 
-    /** Returns the snapshots module's service, or refuses with {@code STARTING}. */
+    /** Returns the volumes module's service, or refuses with {@code STARTING}. */
     public VolumeSnapshots requireSnapshots() throws RefusedException {
         return Optional.ofNullable(service.get())
-                .orElseThrow(() -> new RefusedException(Refusal.STARTING, "The snapshots module is not running"));
+                .orElseThrow(() -> new RefusedException(Refusal.STARTING, "The volumes module is not running"));
     }
 
     /** Returns whether an upgrade starts with a snapshot, or why it does not. */

@@ -141,7 +141,7 @@ public final class KubernetesVolumes {
         // Read this first, because a reservation ends when the claim is bound.
         Set<String> reserved = reserved()
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.STARTING, "The snapshots module is not running, and a restore may need the volume"));
+                        Refusal.STARTING, "The volumes module is not running, and a restore may need the volume"));
         KubernetesClient api = apiServer.client();
         PersistentVolume object = ApiCalls.get(api.persistentVolumes().withName(volume.name())::get);
         if (object != null && object.getSpec().getClaimRef() != null) {

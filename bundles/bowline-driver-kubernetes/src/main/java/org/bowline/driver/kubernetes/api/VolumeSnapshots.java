@@ -11,8 +11,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Snapshots of local volumes, for a module that changes applications. The service exists while the snapshots module
- * runs.
+ * Snapshots of local volumes, for a module that changes applications. The service exists while the volumes module runs.
  *
  * <p>Thread-safe. Calls block on the API server and need a control-plane node. Claims are written as
  * {@code namespace/name}. A call that is repeated with the same id, on any node, waits for the operation that the first

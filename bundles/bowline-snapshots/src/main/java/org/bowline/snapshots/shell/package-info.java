@@ -1,7 +1,0 @@
-/** The {@code volume:*} commands. */
-@Header(name = "Karaf-Commands", value = "${@package}")
-@NullMarked
-package org.bowline.snapshots.shell;
-
-import org.jspecify.annotations.NullMarked;
-import org.osgi.annotation.bundle.Header;

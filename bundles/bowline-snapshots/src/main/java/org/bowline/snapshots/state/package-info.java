@@ -1,5 +1,0 @@
-/** The snapshots, jobs and settings in the group's state. */
-@NullMarked
-package org.bowline.snapshots.state;
-
-import org.jspecify.annotations.NullMarked;

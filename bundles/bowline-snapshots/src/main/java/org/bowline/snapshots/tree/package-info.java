@@ -1,5 +1,0 @@
-/** The format of a snapshot, and its storage as chunks. */
-@NullMarked
-package org.bowline.snapshots.tree;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,131 @@
+package org.bowline.volumes;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.control.ClusterReader;
+import org.bowline.volumes.control.Replacement;
+import org.bowline.volumes.control.Replacements;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Takes and restores snapshots as part of another module's operation. */
+@Component
+public final class ApplicationSnapshots implements VolumeSnapshots {
+    /** These end the caller's operation. It retries after any other error. */
+    private static final List<RefusalType> PERMANENT = List.of(
+            Refusal.NOT_FOUND,
+            Refusal.PLAN_CHANGED,
+            SnapshotRefusals.NO_COPY,
+            SnapshotRefusals.NO_NODE,
+            SnapshotRefusals.FAILED);
+
+    private final ClusterReader reader;
+    private final Jobs jobs;
+    private final Replacements replacements;
+
+    private interface JobFactory {
+        Job create() throws IOException;
+    }
+
+    @Activate
+    public ApplicationSnapshots(
+            @Reference ClusterReader reader, @Reference Jobs jobs, @Reference Replacements replacements) {
+        this.reader = reader;
+        this.jobs = jobs;
+        this.replacements = replacements;
+    }
+
+    @Override
+    public boolean covers(String namespace) throws IOException {
+        return reader.live().covered().stream()
+                .anyMatch(volume -> volume.namespace().equals(namespace));
+    }
+
+    @Override
+    public Optional<String> take(String id, String namespace, Actor actor, Watcher watcher) throws IOException {
+        return runOnce(jobId(id), namespace, actor, watcher, () -> Job.snapshot(namespace, id, Trigger.BEFORE_UPGRADE));
+    }
+
+    @Override
+    public Restore planRestore(String namespace, String snapshot, Predicate<String> claims) throws IOException {
+        Replacements.Prepared prepared = prepareRestore(namespace, snapshot, volume -> claims.test(volume.claim()));
+        return new Restore(prepared.plan(), targets(prepared.job()));
+    }
+
+    @Override
+    public Optional<String> restore(
+            String id, String namespace, String snapshot, Map<String, HostId> targets, Actor actor, Watcher watcher)
+            throws IOException {
+        return runOnce(jobId(id), namespace, actor, watcher, () -> confirmedRestore(namespace, snapshot, targets));
+    }
+
+    @Override
+    public boolean cancelRestore(String id, String namespace, Watcher watcher) throws IOException {
+        if (jobs.find(jobId(id)).isEmpty()) {
+            return false;
+        }
+        jobs.tryCancel(jobId(id), "The rollback has ended");
+        jobs.awaitIdle(namespace, watcher);
+        return jobs.find(jobId(id)).filter(run -> !run.failed()).isPresent();
+    }
+
+    private Job confirmedRestore(String namespace, String snapshot, Map<String, HostId> confirmed) throws IOException {
+        Job job = prepareRestore(namespace, snapshot, volume -> confirmed.containsKey(volume.volume()))
+                .job();
+        if (!targets(job).equals(confirmed)) {
+            throw new RefusedException(
+                    Refusal.PLAN_CHANGED, "The volumes or their hosts have changed since the restore was confirmed");
+        }
+        return job;
+    }
+
+    private static Map<String, HostId> targets(Job job) {
+        return job.items().stream()
+                .collect(Collectors.toMap(
+                        item -> item.from().volume(), item -> item.to().host()));
+    }
+
+    private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<Source> volumes)
+            throws IOException {
+        return replacements.prepare(new Replacement(Job.Type.RESTORE, namespace, volumes, snapshot, ""));
+    }
+
+    private static String jobId(String callerId) {
+        return callerId + "-data";
+    }
+
+    /** Starts a job unless it is known, waits for its end, and returns why it failed. */
+    private Optional<String> runOnce(String id, String namespace, Actor actor, Watcher watcher, JobFactory factory)
+            throws IOException {
+        jobs.awaitIdle(namespace, watcher);
+        try {
+            if (jobs.find(id).isEmpty()) {
+                jobs.start(id, factory.create(), actor);
+            }
+            jobs.awaitSuccess(id, namespace, watcher);
+            return Optional.empty();
+        } catch (RefusedException e) {
+            if (!PERMANENT.contains(e.refusal())) {
+                throw e;
+            }
+            return Optional.of(e.detail());
+        }
+    }
+}

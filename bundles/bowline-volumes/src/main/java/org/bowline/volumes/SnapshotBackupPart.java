@@ -1,0 +1,292 @@
+package org.bowline.volumes;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.Kind;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.operation.Operations;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.json.Json;
+import org.bowline.base.process.FileTree;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.control.ClusterReader;
+import org.bowline.volumes.node.LocalStore;
+import org.bowline.volumes.node.Replicator;
+import org.bowline.volumes.state.Copies;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotIndex;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.tree.Compression;
+import org.bowline.volumes.tree.TreeWalk;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds a new snapshot of each volume to a site backup, and imports the snapshots after a site restore.
+ * {@code snapshots.json} lists them. Each {@code NUMBER.chunks} file is a sequence of chunks, each preceded by its
+ * length (4 bytes).
+ *
+ * <p>Owns the thread {@code bowline-snapshots-import}.
+ */
+@Component(immediate = true)
+public final class SnapshotBackupPart implements BackupPart {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotBackupPart.class);
+    private static final String INDEX = "snapshots.json";
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
+
+    private final Group group;
+    private final SnapshotCatalog catalog;
+    private final Jobs jobs;
+    private final ClusterReader reader;
+    private final LocalStore local;
+    private final Replicator replicator;
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-import", this::round);
+
+    @Reference
+    private volatile List<Operations> operations = List.of();
+
+    @Activate
+    public SnapshotBackupPart(
+            @Reference Group group,
+            @Reference SnapshotCatalog catalog,
+            @Reference Jobs jobs,
+            @Reference ClusterReader reader,
+            @Reference LocalStore local,
+            @Reference Replicator replicator) {
+
+        this.group = group;
+        this.catalog = catalog;
+        this.jobs = jobs;
+        this.reader = reader;
+        this.local = local;
+        this.replicator = replicator;
+        loop.start();
+    }
+
+    @Deactivate
+    public void close() {
+        loop.close();
+    }
+
+    @Override
+    public String directory() {
+        return local.restoreDirectory().getFileName().toString();
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.SITE;
+    }
+
+    @Override
+    public boolean includes(String path) {
+        return path.equals(INDEX) || path.matches("\\d+\\.chunks");
+    }
+
+    private List<Source> volumes() throws IOException {
+        requireNoSwitch();
+        List<Source> volumes = reader.live().covered();
+        requireNoSwitch();
+        return volumes;
+    }
+
+    /** During a restore or a move, a claim has no volume for a moment, so the backup would omit it. */
+    private void requireNoSwitch() throws RefusedException {
+        for (Job job : jobs.unfinished()) {
+            if (job.type() != Job.Type.SNAPSHOT) {
+                throw new RefusedException(SnapshotRefusals.BUSY, job.title());
+            }
+        }
+    }
+
+    @Override
+    public void prepareBackup() throws IOException {
+        if (!reader.hasCluster()) {
+            return;
+        }
+        List<String> namespaces =
+                volumes().stream().map(Source::namespace).distinct().toList();
+        for (String namespace : namespaces) {
+            takeSnapshot(namespace);
+        }
+        fetchNewest();
+    }
+
+    private void takeSnapshot(String namespace) throws IOException {
+        Watcher whileApiResponds = reader::cached;
+        jobs.awaitIdle(namespace, whileApiResponds);
+        Job job = Job.snapshot(namespace, catalog.index().newName(namespace, Instant.now()), Snapshot.Trigger.TRANSFER);
+        String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
+        try {
+            jobs.awaitSuccess(id, namespace, whileApiResponds);
+        } catch (RefusedException e) {
+            if (!SnapshotRefusals.isFinal(e)) {
+                throw e;
+            }
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED,
+                    "Cannot take a snapshot of " + namespace + ". " + e.detail()
+                            + ". To back up the site without it, exclude the namespace from snapshots",
+                    e);
+        }
+    }
+
+    /** Copies the newest snapshot of each volume to this host. */
+    private List<Snapshot> fetchNewest() throws IOException {
+        List<Snapshot> newest = new ArrayList<>();
+        SnapshotIndex index = catalog.index();
+        for (Source volume : volumes()) {
+            Snapshot snapshot = index.newest(volume)
+                    .orElseThrow(() -> new RefusedException(
+                            SnapshotRefusals.FAILED, volume.claim() + " was created during the backup"));
+            requireNoChangeSince(snapshot.time());
+            catalog.addHolder(snapshot.number(), group.view().self());
+            replicator.copy(catalog.get(snapshot.number()));
+            newest.add(snapshot);
+        }
+        return newest;
+    }
+
+    /**
+     * The cluster's state is saved after the snapshots, so an upgrade in between would pair a new version with old
+     * data.
+     */
+    private void requireNoChangeSince(Instant time) throws RefusedException {
+        for (Operations module : operations) {
+            for (Operation operation : module.operations()) {
+                boolean overlaps = operation
+                        .ended()
+                        .map(end -> end.isAfter(time) && end.isBefore(Instant.now()))
+                        .orElse(true);
+                if (overlaps && operation.kind().equals("application")) {
+                    throw new RefusedException(
+                            SnapshotRefusals.BUSY, "\"" + operation.title() + "\" ran during the backup");
+                }
+            }
+        }
+    }
+
+    @Override
+    public void write(Path directory, Archive archive) throws IOException {
+        if (reader.hasCluster()) {
+            archive.add(INDEX, Json.bytes(local.use(store -> writeChunks(store, fetchNewest(), archive))));
+        }
+    }
+
+    private static List<Snapshot> writeChunks(ChunkStore store, List<Snapshot> all, Archive archive)
+            throws IOException {
+        ByteBuffer file = ByteBuffer.allocate((int) SMALL_FILE);
+        AtomicInteger number = new AtomicInteger();
+        TreeWalk walk = new TreeWalk(store, digests -> {
+            for (Digest digest : digests) {
+                byte[] chunk = store.read(digest)
+                        .orElseThrow(() -> new IOException("a snapshot is being repaired; try again"));
+                if (file.remaining() < Integer.BYTES + chunk.length) {
+                    archive.add(number.getAndIncrement() + ".chunks", Arrays.copyOf(file.array(), file.position()));
+                    file.clear();
+                }
+                file.putInt(chunk.length).put(chunk);
+            }
+        });
+        for (Snapshot snapshot : all) {
+            if (!walk.walk(snapshot.root())) {
+                throw new IOException("a snapshot is being repaired; try again");
+            }
+        }
+        archive.add(number + ".chunks", Arrays.copyOf(file.array(), file.position()));
+        return all;
+    }
+
+    @Override
+    public void prepareRestore(Path directory, HostId host) throws IOException {
+        if (Files.exists(directory)) {
+            readIndex(directory);
+        }
+    }
+
+    private static List<Snapshot> readIndex(Path directory) throws IOException {
+        return List.of(Json.read(Files.readAllBytes(directory.resolve(INDEX)), Snapshot[].class));
+    }
+
+    private Duration round() {
+        Path directory = local.restoreDirectory();
+        try {
+            if (!Files.exists(directory.resolve(INDEX))) {
+                FileTree.delete(directory);
+                return ReconcileLoop.IDLE;
+            }
+            if (group.view().leads() && group.view().voters().size() == 1) {
+                importAll(directory);
+            }
+        } catch (IOException e) {
+            LOG.error("Cannot import the volumes of the site backup; will retry: {}", SnapshotRefusals.detail(e));
+            return RETRY_DELAY.multipliedBy(10);
+        }
+        return RETRY_DELAY;
+    }
+
+    private void importAll(Path directory) throws IOException {
+        for (Path file : FileTree.children(directory)) {
+            if (!file.endsWith(INDEX)) {
+                local.use(store -> importChunks(store, file));
+            }
+        }
+        List<Snapshot> imported = readIndex(directory);
+        Copies copies = catalog.copies();
+        Predicate<Snapshot> lost = one -> copies.of(one).isEmpty()
+                || imported.stream().map(Snapshot::root).anyMatch(one.root()::equals);
+        while (!catalog.index().find(lost).isEmpty()) {
+            catalog.edit(edit -> catalog.index().find(lost).stream()
+                    .takeWhile(one -> !edit.isFull())
+                    .forEach(edit::forget));
+        }
+        catalog.edit(edit -> imported.forEach(one -> edit.add(
+                one.name(),
+                Snapshot.Trigger.BACKUP,
+                one.source(),
+                one.contents(),
+                List.of(group.view().self()))));
+        Files.delete(directory.resolve(INDEX));
+        AtomicFiles.force(directory);
+    }
+
+    private static boolean importChunks(ChunkStore store, Path file) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
+        while (in.available() > 0) {
+            int length = in.readInt();
+            if (length <= 0 || length > Math.min(in.available(), Compression.MAX_CHUNK)) {
+                throw new IOException(file + " is damaged");
+            }
+            store.put(in.readNBytes(length));
+        }
+        store.flush();
+        return Files.deleteIfExists(file);
+    }
+}

@@ -1,0 +1,52 @@
+package org.bowline.volumes;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Plan;
+import org.bowline.volumes.state.Copies;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.SnapshotIndex;
+
+/** The snapshots that a request deletes, and its description for the user. */
+record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
+    /**
+     * Plans a deletion. A pure function.
+     *
+     * @throws RefusedException {@code NOT_FOUND} unless the namespace has a snapshot with each name
+     */
+    static SnapshotDeletion of(SnapshotIndex index, Copies copies, String namespace, List<String> names)
+            throws RefusedException {
+        List<Snapshot> deleted = index.inNamespace(namespace).stream()
+                .filter(snapshot -> names.contains(snapshot.name()))
+                .toList();
+        Set<String> found = deleted.stream().map(Snapshot::name).collect(Collectors.toSet());
+        if (deleted.isEmpty() || !found.containsAll(names)) {
+            throw new RefusedException(
+                    Refusal.NOT_FOUND, "The namespace has no snapshot with that name; see volume:snapshots");
+        }
+        Plan.Builder plan = Plan.titled("Delete snapshots of " + namespace);
+        Set<String> claims = new TreeSet<>();
+        for (Snapshot snapshot : deleted) {
+            String claim = snapshot.source().claim();
+            claims.add(claim);
+            plan.change("", "The snapshot " + snapshot.name() + " of " + claim + " is deleted from all hosts");
+            plan.basedOn(Long.toString(snapshot.number()));
+        }
+        for (String claim : claims) {
+            List<Snapshot> remaining = index.ofClaim(claim).stream()
+                    .filter(other -> !found.contains(other.name()) && copies.isAvailable(other))
+                    .toList();
+            if (remaining.isEmpty()) {
+                plan.warning("No reachable snapshot of " + claim + " remains").basedOn(claim);
+            } else if (remaining.stream().allMatch(Snapshot::isRecovered)) {
+                plan.warning("Only recovered snapshots of " + claim + " remain, which are never restored automatically")
+                        .basedOn("recovered " + claim);
+            }
+        }
+        return new SnapshotDeletion(deleted, plan.build());
+    }
+}

@@ -1,0 +1,198 @@
+package org.bowline.volumes;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.group.Group;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.spi.metrics.MetricSource;
+import org.bowline.spi.metrics.Metrics;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.volumes.VolumeStatus.State;
+import org.bowline.volumes.control.ClusterReader;
+import org.bowline.volumes.control.ClusterVolumes;
+import org.bowline.volumes.control.VolumeIndex;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the protection of the volumes on a control-plane node, from the informer cache. Thread-safe and non-blocking.
+ */
+@Component(service = {VolumeMonitor.class, SiteCheck.class, MetricSource.class})
+public final class VolumeMonitor implements SiteCheck, MetricSource {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeMonitor.class);
+    private static final Duration REUSE = Duration.ofSeconds(30); // copies become too old without any event
+
+    private final KubernetesAccess kubernetes;
+    private final Group group;
+    private final SnapshotCatalog catalog;
+    private final Jobs jobs;
+    private final ClusterReader reader;
+    private volatile @Nullable Assessment last;
+
+    /** @param revision the group's revision, which covers the jobs and failures */
+    private record Assessment(long revision, ClusterVolumes cluster, long nanoTime, List<VolumeStatus> volumes) {
+        boolean appliesTo(long currentRevision, ClusterVolumes current) {
+            return revision == currentRevision
+                    && cluster.equals(current)
+                    && System.nanoTime() - nanoTime < REUSE.toNanos();
+        }
+    }
+
+    @Activate
+    public VolumeMonitor(
+            @Reference KubernetesAccess kubernetes,
+            @Reference Group group,
+            @Reference SnapshotCatalog catalog,
+            @Reference Jobs jobs,
+            @Reference ClusterReader reader) {
+        this.kubernetes = kubernetes;
+        this.group = group;
+        this.catalog = catalog;
+        this.jobs = jobs;
+        this.reader = reader;
+    }
+
+    /**
+     * Returns the cluster's volumes. Their state is unknown while the cache is missing or stale.
+     *
+     * @throws RefusedException {@code USE_THE_LEADER} if the group has a cluster, and this is not a control-plane node
+     */
+    public VolumeList volumes() throws RefusedException {
+        Optional<Long> age = Optional.empty();
+        if (!reader.hasCluster()) {
+            return new VolumeList(List.of(), age);
+        }
+        try {
+            age = Optional.of(kubernetes.state().age().toSeconds());
+            return new VolumeList(current(), age);
+        } catch (IOException e) {
+            if (e instanceof RefusedException refused && refused.reason().is(Refusal.USE_THE_LEADER)) {
+                throw refused;
+            }
+            return new VolumeList(
+                    kubernetes.volumes().stream()
+                            .map(volume -> unknown(volume, e))
+                            .sorted(Comparator.comparing(VolumeStatus::claim))
+                            .toList(),
+                    age);
+        }
+    }
+
+    private List<VolumeStatus> current() throws IOException {
+        long revision = group.view().revision();
+        ClusterVolumes cluster = reader.cached();
+        Assessment known = last;
+        if (known == null || !known.appliesTo(revision, cluster)) {
+            known = new Assessment(revision, cluster, System.nanoTime(), assess(cluster));
+            last = known;
+        }
+        return known.volumes();
+    }
+
+    private List<VolumeStatus> assess(ClusterVolumes cluster) {
+        List<VolumeStatus> all = new ArrayList<>();
+        for (VolumeIndex.Volume volume : cluster.volumes().all()) {
+            if (volume.isBound() || volume.hasFiles()) {
+                String namespace = volume.source().namespace();
+                String activity = jobs.running(namespace)
+                        .map(run -> run.state().activity())
+                        .orElse("");
+                all.add(new Protection(cluster, volume, catalog.failure(namespace), Instant.now()).status(activity));
+            }
+        }
+        all.sort(Comparator.comparing(VolumeStatus::claim).thenComparing(VolumeStatus::state));
+        return List.copyOf(all);
+    }
+
+    private static VolumeStatus unknown(KubernetesAccess.Volume volume, IOException cause) {
+        String fix =
+                cause instanceof RefusedException refused ? refused.reason().fix() : "Check the Cluster page.";
+        Reason problem = new Reason(
+                "The protection of the volume " + volume.claim() + " is unknown. " + SnapshotRefusals.detail(cause),
+                fix);
+        return new VolumeStatus(
+                volume.claim(),
+                volume.name(),
+                volume.hostName(),
+                volume.bytes(),
+                State.UNKNOWN,
+                Optional.empty(),
+                Optional.of(problem),
+                "");
+    }
+
+    /** Returns one status for each claim that may be in use. */
+    private Collection<VolumeStatus> inUse() {
+        Map<String, VolumeStatus> byClaim = new LinkedHashMap<>();
+        try {
+            for (VolumeStatus volume : volumes().items()) {
+                if (volume.state() != State.REPLACED && volume.state() != State.UNUSED) {
+                    byClaim.putIfAbsent(volume.claim(), volume);
+                }
+            }
+        } catch (RefusedException e) {
+            LOG.trace("This host does not monitor the volumes: {}", e.detail());
+        }
+        return byClaim.values();
+    }
+
+    @Override
+    public List<Finding> problems() {
+        List<Finding> findings = new ArrayList<>();
+        for (VolumeStatus volume : inUse()) {
+            boolean alert = volume.state() != State.DEGRADED;
+            volume.problem()
+                    .ifPresent(reason ->
+                            findings.add(new Finding("volume/" + volume.claim(), reason, "/volumes", false, alert)));
+        }
+        return findings;
+    }
+
+    @Override
+    public void collect(Metrics metrics) {
+        inUse().forEach(volume -> {
+            String[] labels = {"claim", volume.claim()};
+            metrics.gauge(
+                    "bowline_volume_bytes", "The approximate size of the volume's files.", volume.bytes(), labels);
+            metrics.gauge(
+                    "bowline_volume_protected",
+                    "Whether the volume is available, and another node is known to have a recent snapshot.",
+                    volume.state() == State.PROTECTED || volume.state() == State.DEGRADED ? 1 : 0,
+                    labels);
+            metrics.gauge(
+                    "bowline_volume_copies",
+                    "The reachable copies of the newest copied snapshot.",
+                    volume.newest().map(one -> one.copies().size()).orElse(0),
+                    labels);
+            volume.newest()
+                    .ifPresent(one -> metrics.gauge(
+                            "bowline_volume_copy_age_seconds",
+                            "The age of the newest copied snapshot.",
+                            Duration.between(one.time(), Instant.now()).abs().toSeconds(),
+                            labels));
+        });
+        Optional.ofNullable(catalog.copies().reports().get(group.view().self()))
+                .ifPresent(own -> metrics.gauge(
+                        "bowline_snapshot_store_bytes",
+                        "The disk space that snapshots use on this host.",
+                        own.usedBytes()));
+    }
+}

@@ -1,0 +1,83 @@
+package org.bowline.volumes.control;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bowline.api.identity.HostId;
+import org.bowline.base.hash.Sha256;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.volumes.state.Copies;
+import org.bowline.volumes.state.Policy;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotIndex;
+
+/**
+ * Everything that the rules of this module decide on, at one moment. The cost of comparing two instances does not
+ * depend on the number of volumes or snapshots.
+ *
+ * @param leaving the nodes that are being removed
+ * @param names the names of the group's hosts
+ */
+public record ClusterVolumes(
+        List<Node> nodes,
+        Set<HostId> leaving,
+        Map<HostId, String> names,
+        VolumeIndex volumes,
+        SnapshotIndex snapshots,
+        Copies copies,
+        Policy policy) {
+    /** Returns the name of a host, or its id if it has left the group. */
+    public String name(HostId host) {
+        return names.getOrDefault(host, host.value());
+    }
+
+    /** Returns the volumes in use, except for those of excluded namespaces. */
+    public List<Source> covered() {
+        return volumes.namespaces().stream()
+                .filter(namespace -> !policy.excludes(namespace))
+                .flatMap(namespace -> volumes.bound(namespace).stream())
+                .toList();
+    }
+
+    ClusterVolumes with(SnapshotIndex newer) {
+        return new ClusterVolumes(nodes, leaving, names, volumes, newer, copies, policy);
+    }
+
+    boolean servesApi(HostId host) {
+        return nodes.stream().anyMatch(node -> node.host().equals(host) && node.servesApi());
+    }
+
+    /** Returns whether a host is a node that is not being removed. */
+    boolean isStaying(HostId host) {
+        return !leaving.contains(host)
+                && nodes.stream().anyMatch(node -> node.host().equals(host));
+    }
+
+    /** Returns whether a host is lost, or is no longer in the cluster. */
+    public boolean isGone(HostId host) {
+        return nodes.stream().noneMatch(node -> node.host().equals(host) && !node.lost());
+    }
+
+    /** Returns the reachable nodes that are staying in the cluster. */
+    Stream<Node> available() {
+        return nodes.stream().filter(node -> copies.isReachable(node.host()) && !leaving.contains(node.host()));
+    }
+
+    /**
+     * Chooses the nodes for a volume's copies. Rendezvous hashing keeps the choice stable, so only changes are sent.
+     */
+    List<HostId> copyTargets(Source volume, int count) {
+        Comparator<HostId> failingLast =
+                Comparator.comparing(host -> !copies.problem(host).isEmpty());
+        return available()
+                .map(Node::host)
+                .filter(host -> !host.equals(volume.host()))
+                .sorted(failingLast.thenComparing(
+                        host -> Sha256.hex((volume.claim() + host).getBytes(StandardCharsets.UTF_8))))
+                .limit(count)
+                .toList();
+    }
+}

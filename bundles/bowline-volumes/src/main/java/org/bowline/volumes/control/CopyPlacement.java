@@ -1,0 +1,102 @@
+package org.bowline.volumes.control;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bowline.api.identity.HostId;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotRetention;
+
+/**
+ * Decides which hosts should store which snapshots. A pure function of its components.
+ *
+ * @param evict the hosts that each give up their oldest snapshot that is not essential
+ */
+record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
+    /** Returns the holders of each snapshot, oldest first. A snapshot without holders is deleted. */
+    Map<Snapshot, Set<HostId>> place() {
+        Set<String> volumes = cluster.volumes().all().stream()
+                .map(volume -> volume.source().volume())
+                .collect(Collectors.toSet());
+        Map<Snapshot, Set<HostId>> holders = new TreeMap<>(Comparator.comparingLong(Snapshot::number));
+        Set<Snapshot> essential = new HashSet<>();
+        for (String claim : cluster.snapshots().claims()) {
+            List<Snapshot> snapshots = cluster.snapshots().ofClaim(claim).stream()
+                    .filter(snapshot -> !snapshot.isRecovered())
+                    .toList();
+            SnapshotRetention retention = new SnapshotRetention(snapshots, volumes, cluster.copies());
+            Set<Snapshot> kept = retention.kept(cluster.policy());
+            essential.addAll(retention.essential());
+            Snapshot newest = snapshots.stream()
+                    .filter(snapshot -> snapshot.trigger() != Trigger.RELEASED)
+                    .findFirst()
+                    .orElse(null);
+            for (Snapshot snapshot : snapshots) {
+                boolean replenish = snapshot.equals(newest) || isReleasedAndLacksCopies(snapshot, essential);
+                holders.put(snapshot, kept.contains(snapshot) ? holders(snapshot, replenish) : Set.of());
+            }
+        }
+        for (Snapshot recovered : cluster.snapshots().find(Snapshot::isRecovered)) {
+            holders.put(recovered, holders(recovered, false));
+            essential.add(recovered);
+        }
+        for (HostId host : evict) {
+            evictOldest(host, holders, essential);
+        }
+        return holders;
+    }
+
+    private static void evictOldest(HostId host, Map<Snapshot, Set<HostId>> holders, Set<Snapshot> essential) {
+        for (Map.Entry<Snapshot, Set<HostId>> placed : holders.entrySet()) {
+            if (placed.getValue().contains(host) && !essential.contains(placed.getKey())) {
+                placed.getValue().remove(host);
+                return;
+            }
+        }
+    }
+
+    /** No later snapshot follows a volume's last one, which may have been taken while the other nodes were down. */
+    private boolean isReleasedAndLacksCopies(Snapshot snapshot, Set<Snapshot> essential) {
+        boolean tooFewHolders = essential.contains(snapshot)
+                && snapshot.holders().size() <= cluster.policy().copies();
+        return snapshot.trigger() == Trigger.RELEASED && (!snapshot.copied() || tooFewHolders);
+    }
+
+    /** @param replenish whether to make up for lost or missing copies even if no holder leaves the cluster */
+    private Set<HostId> holders(Snapshot snapshot, boolean replenish) {
+        Set<HostId> hosts = new HashSet<>(snapshot.holders().keySet());
+        List<HostId> complete = cluster.copies().of(snapshot);
+        boolean holderLeaves = !hosts.stream().allMatch(cluster::isStaying);
+        if (!complete.isEmpty() && (replenish || holderLeaves)) {
+            hosts.addAll(additionalHolders(snapshot));
+        }
+        if (complete.stream().anyMatch(cluster::isStaying)) {
+            hosts.removeIf(this::hasLeft);
+        }
+        return hosts;
+    }
+
+    private List<HostId> additionalHolders(Snapshot snapshot) {
+        Set<HostId> current = snapshot.holders().keySet();
+        long working = current.stream()
+                .filter(host -> cluster.isStaying(host) && !cluster.isGone(host))
+                .count();
+        long missing = 1 + cluster.policy().copies() - working; // the original and its copies
+        if (missing <= 0) {
+            return List.of();
+        }
+        return cluster.copyTargets(snapshot.source(), Integer.MAX_VALUE).stream()
+                .filter(host -> !current.contains(host))
+                .limit(missing)
+                .toList();
+    }
+
+    private boolean hasLeft(HostId host) {
+        return !cluster.isStaying(host) && !cluster.leaving().contains(host);
+    }
+}

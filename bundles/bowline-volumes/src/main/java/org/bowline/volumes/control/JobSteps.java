@@ -1,0 +1,200 @@
+package org.bowline.volumes.control;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.base.operation.Outcome;
+import org.bowline.base.operation.Run;
+import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.volumes.node.NodeTasks;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Job.Phase;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Performs the {@linkplain Phase phases} of jobs. Thread-safe. */
+@Component(service = JobSteps.class)
+public final class JobSteps implements StepAction<Job> {
+    private static final Duration COPY_WAIT = Duration.ofMinutes(10); // the copies then continue in the background
+
+    private final KubernetesAccess kubernetes;
+    private final ClusterReader reader;
+    private final SnapshotCatalog catalog;
+    private final Snapshotter snapshotter;
+    private final NodeTasks tasks;
+
+    @Activate
+    public JobSteps(
+            @Reference KubernetesAccess kubernetes,
+            @Reference ClusterReader reader,
+            @Reference SnapshotCatalog catalog,
+            @Reference Snapshotter snapshotter,
+            @Reference NodeTasks tasks) {
+        this.kubernetes = kubernetes;
+        this.reader = reader;
+        this.catalog = catalog;
+        this.snapshotter = snapshotter;
+        this.tasks = tasks;
+    }
+
+    @Override
+    public Outcome<Job> perform(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
+        return switch (job.phase()) {
+            case SNAPSHOTTING -> takeSnapshot(job, attempt);
+            case COPYING -> job.type() == Job.Type.MOVE ? copyForMove(run, attempt) : copyForRestore(run, attempt);
+            case STOPPING -> stopPods(job, attempt);
+            case FINALISING -> finalise(run, attempt);
+            case SWITCHING -> switchVolumes(job, attempt);
+            case REVERTING -> revert(run, attempt);
+        };
+    }
+
+    private Outcome<Job> takeSnapshot(Job job, StepAttempt attempt) throws IOException {
+        List<Source> volumes = reader.live().volumes().bound(job.namespace());
+        snapshotter.take(volumes, job.snapshot(), job.trigger(), attempt::check);
+        catalog.setFailure(job.namespace(), "");
+        if (job.trigger() == Trigger.MANUAL) {
+            long start = System.nanoTime();
+            for (Source volume : volumes) {
+                attempt.await(() -> catalog.copies().isSettled(named(volume, job.snapshot()))
+                        || System.nanoTime() - start > COPY_WAIT.toNanos());
+            }
+        }
+        return Outcome.finished(job);
+    }
+
+    private Outcome<Job> copyForMove(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
+        String name = run.id() + "-first";
+        snapshotter.take(job.oldVolumes(), name, Trigger.TRANSFER, attempt::check);
+        for (Job.Item item : job.items()) {
+            tasks.restore(item.to().host(), run.id(), named(item.from(), name), null, attempt::check);
+        }
+        return Outcome.next(job.in(Phase.STOPPING));
+    }
+
+    private Outcome<Job> copyForRestore(Run<Job> run, StepAttempt attempt) throws IOException {
+        createVolumes(run, attempt);
+        for (Job.Item item : run.state().items()) {
+            boolean forLostHost =
+                    run.actor().equals(Actor.SYSTEM) && data(run, item).trigger() != Trigger.BACKUP;
+            if (forLostHost && !reader.cached().isGone(item.from().host())) {
+                return Outcome.failed("The volume's host has returned, so its data stays in use");
+            }
+        }
+        return Outcome.next(run.state().in(Phase.STOPPING));
+    }
+
+    private Outcome<Job> stopPods(Job job, StepAttempt attempt) throws IOException {
+        attempt.await(() -> {
+            boolean stopped = true;
+            for (Job.Item item : job.items()) {
+                stopped &= claim(item, attempt).stopPods();
+            }
+            return stopped;
+        });
+        return Outcome.next(job.in(Phase.FINALISING));
+    }
+
+    private Outcome<Job> finalise(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
+        if (job.type() == Job.Type.MOVE) {
+            snapshotter.take(job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
+            createVolumes(run, attempt);
+        }
+        Map<Source, Snapshot.Contents> initial = new HashMap<>();
+        for (Job.Item item : job.items()) {
+            initial.put(item.to(), data(run, item).contents().at(Instant.now()));
+        }
+        attempt.check();
+        snapshotter.record(initial, run.id(), Trigger.TRANSFER);
+        return Outcome.next(job.in(Phase.SWITCHING));
+    }
+
+    private Outcome<Job> switchVolumes(Job job, StepAttempt attempt) throws IOException {
+        catalog.setFailure(job.namespace(), "");
+        return Outcome.finished(job).withFailure(String.join(". ", bind(job, Job.Item::to, attempt)));
+    }
+
+    private Outcome<Job> revert(Run<Job> run, StepAttempt attempt) throws IOException {
+        // The new volumes are never used, and the old ones are about to change again.
+        Set<String> obsolete = Set.of(run.id(), lastSnapshot(run));
+        catalog.edit(edit -> catalog.index()
+                .find(snapshot -> obsolete.contains(snapshot.name()))
+                .forEach(edit::remove));
+        Set<String> failures = bind(run.state(), Job.Item::from, attempt);
+        failures.remove(run.progress().failure());
+        return Outcome.finished(run.state()).withFailure(String.join(". ", failures));
+    }
+
+    /** Binds every claim that can be bound, so that none stays blocked. Returns the failures of the others. */
+    private Set<String> bind(Job job, Function<Job.Item, Source> volume, StepAttempt attempt) throws IOException {
+        List<Job.Item> pending = new ArrayList<>(job.items());
+        Set<String> failures = new TreeSet<>();
+        attempt.await(() -> {
+            for (Job.Item item : List.copyOf(pending)) {
+                try {
+                    if (claim(item, attempt).bind(volume.apply(item))) {
+                        pending.remove(item);
+                    }
+                } catch (RefusedException e) {
+                    if (!SnapshotRefusals.isFinal(e)) {
+                        throw e;
+                    }
+                    failures.add(e.detail());
+                    pending.remove(item);
+                }
+            }
+            return pending.isEmpty();
+        });
+        return failures;
+    }
+
+    private ClaimSwitch claim(Job.Item item, StepAttempt attempt) throws IOException {
+        boolean hostGone = reader.cached().isGone(item.from().host());
+        return new ClaimSwitch(kubernetes.api(), reader.freshState(), item, hostGone, attempt);
+    }
+
+    private void createVolumes(Run<Job> run, StepAttempt attempt) throws IOException {
+        for (Job.Item item : run.state().items()) {
+            tasks.restore(item.to().host(), run.id(), data(run, item), item.to(), attempt::check);
+        }
+    }
+
+    /** Returns the snapshot that a new volume is created from. */
+    private Snapshot data(Run<Job> run, Job.Item item) throws RefusedException {
+        return run.state().type() == Job.Type.MOVE
+                ? named(item.from(), lastSnapshot(run))
+                : catalog.get(item.snapshot());
+    }
+
+    /** Returns the name of the snapshot that a move takes once the pods have stopped. */
+    private static String lastSnapshot(Run<Job> run) {
+        return run.id() + "-last";
+    }
+
+    private Snapshot named(Source volume, String name) throws RefusedException {
+        return catalog.index()
+                .named(volume, name)
+                .orElseThrow(() ->
+                        new RefusedException(SnapshotRefusals.FAILED, "The snapshot " + name + " has been deleted"));
+    }
+}

@@ -1,0 +1,127 @@
+package org.bowline.volumes.control;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.node.NodeTasks;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Takes snapshots from a control-plane node. Thread-safe. Calls block on the API server and on other hosts. */
+@Component(service = Snapshotter.class)
+public final class Snapshotter {
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
+
+    private final KubernetesAccess kubernetes;
+    private final ClusterReader reader;
+    private final SnapshotCatalog catalog;
+    private final NodeTasks tasks;
+
+    @Activate
+    public Snapshotter(
+            @Reference KubernetesAccess kubernetes,
+            @Reference ClusterReader reader,
+            @Reference SnapshotCatalog catalog,
+            @Reference NodeTasks tasks) {
+        this.kubernetes = kubernetes;
+        this.reader = reader;
+        this.catalog = catalog;
+        this.tasks = tasks;
+    }
+
+    /**
+     * Snapshots those volumes of one namespace that have no snapshot of that name. A failing host does not stop the
+     * others.
+     */
+    void take(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+        Map<HostId, List<Source>> byHost = volumes.stream()
+                .filter(volume -> catalog.index().named(volume, name).isEmpty())
+                .collect(Collectors.groupingBy(Source::host));
+        IOException failure = null;
+        for (List<Source> onHost : byHost.values()) {
+            try {
+                takeOnHost(onHost, name, trigger, watcher);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private void takeOnHost(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+        ClusterVolumes cluster = reader.cached();
+        HostId host = volumes.get(0).host();
+        if (!cluster.copies().isReachable(host)) {
+            String reason = cluster.name(host) + ", which has " + volumes.get(0).claim() + ", is unreachable";
+            throw cluster.isGone(host)
+                    ? new RefusedException(SnapshotRefusals.FAILED, reason)
+                    : new IOException(reason + ", or is not running the volumes module");
+        }
+        List<String> names = volumes.stream().map(Source::volume).toList();
+        // The pods of a released volume's claim already use another volume.
+        List<NodeTasks.ContainerHook> hooks =
+                trigger == Trigger.RELEASED ? List.of() : Pods.readHooks(kubernetes, volumes);
+        NodeTasks.Take request =
+                new NodeTasks.Take(names, hooks, cluster.policy().maxPause());
+        Map<String, Snapshot.Contents> taken = tasks.take(host, name + names, request, watcher);
+
+        Map<Source, Snapshot.Contents> checked = new HashMap<>();
+        for (Source volume : volumes) {
+            checked.put(volume, validate(reader.cached(), volume, taken.get(volume.volume()), Instant.now()));
+        }
+        watcher.check();
+        record(checked, name, trigger);
+    }
+
+    /** Checks what an untrusted host has returned for its volume. The result's time is not in the future. */
+    static Snapshot.Contents validate(
+            ClusterVolumes cluster, Source volume, Snapshot.@Nullable Contents contents, Instant now)
+            throws RefusedException {
+        String host = cluster.name(volume.host());
+        if (contents == null || Duration.between(contents.time(), now).abs().compareTo(MAX_CLOCK_SKEW) >= 0) {
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED, host + " returned an invalid snapshot. Check its clock");
+        }
+        boolean ofAnotherClaim = cluster.snapshots().all().stream()
+                .anyMatch(other -> other.root().equals(contents.root())
+                        && !other.source().claim().equals(volume.claim()));
+        boolean alreadyReadable =
+                cluster.snapshots().rootsAssignedTo(volume.host()).contains(contents.root());
+        if (ofAnotherClaim && !alreadyReadable) {
+            // Listing this root would allow the host to fetch the other volume's data.
+            throw new RefusedException(SnapshotRefusals.FAILED, host + " returned the snapshot of another volume");
+        }
+        return contents.time().isAfter(now) ? contents.at(now) : contents;
+    }
+
+    /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
+    void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
+        ClusterVolumes cluster = reader.cached();
+        catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
+            if (catalog.index().named(volume, name).isEmpty()) {
+                List<HostId> holders = new ArrayList<>(
+                        cluster.copyTargets(volume, cluster.policy().copies()));
+                holders.add(volume.host());
+                edit.add(name, trigger, volume, contents, holders);
+            }
+        }));
+    }
+}

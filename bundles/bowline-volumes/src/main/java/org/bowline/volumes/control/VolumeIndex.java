@@ -1,0 +1,73 @@
+package org.bowline.volumes.control;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster's local volumes at one moment. Immutable, and compared by identity. Lists are sorted by claim. */
+public final class VolumeIndex {
+    private final List<Volume> all;
+    private final Map<String, List<Volume>> byNamespace = new TreeMap<>();
+
+    /** How a volume relates to the claim that it was created for. */
+    public enum Use {
+        /** The claim uses the volume. */
+        BOUND,
+        /** The claim uses another volume. */
+        REPLACED,
+        /** The claim does not exist, or has no volume. */
+        UNUSED
+    }
+
+    /** @param bytes the approximate size of its files; null if its host has not reported that they exist */
+    public record Volume(
+            Source source,
+            Use use,
+            Instant created,
+            @Nullable Long bytes) {
+        public boolean isBound() {
+            return use == Use.BOUND;
+        }
+
+        public boolean hasFiles() {
+            return bytes != null;
+        }
+    }
+
+    public VolumeIndex(Collection<Volume> volumes) {
+        all = volumes.stream()
+                .sorted(Comparator.comparing(
+                        Volume::source, Comparator.comparing(Source::claim).thenComparing(Source::volume)))
+                .toList();
+        byNamespace.putAll(all.stream()
+                .collect(
+                        Collectors.groupingBy(volume -> volume.source().namespace(), Collectors.toUnmodifiableList())));
+    }
+
+    public List<Volume> all() {
+        return all;
+    }
+
+    /** Returns the namespaces that have volumes, sorted by name. */
+    public List<String> namespaces() {
+        return List.copyOf(byNamespace.keySet());
+    }
+
+    public List<Volume> in(String namespace) {
+        return byNamespace.getOrDefault(namespace, List.of());
+    }
+
+    /** Returns the volumes that the claims of a namespace use. */
+    public List<Source> bound(String namespace) {
+        return in(namespace).stream()
+                .filter(Volume::isBound)
+                .map(Volume::source)
+                .toList();
+    }
+}

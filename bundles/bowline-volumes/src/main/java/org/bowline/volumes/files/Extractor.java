@@ -1,0 +1,174 @@
+package org.bowline.volumes.files;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.RandomAccessFile;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Map;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.base.process.FileTree;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.volumes.tree.Block;
+import org.bowline.volumes.tree.Compression;
+import org.bowline.volumes.tree.FileEntry;
+import org.bowline.volumes.tree.FileStatus;
+import org.bowline.volumes.tree.MalformedTreeException;
+import org.bowline.volumes.tree.TreeReader;
+
+/**
+ * Writes an untrusted tree to disk. Each entry is created exclusively, in a directory that the same run has created, so
+ * no path can lead through a symbolic link.
+ */
+public final class Extractor {
+    private static final int PAGE = 4096; // bytes; the granularity of holes
+    private static final byte[] ZEROS = new byte[PAGE];
+    private static final long MAX_RESERVE = 2L << 30; // bytes
+
+    private final ChunkStore store;
+    private final TreeReader tree;
+    private final String data;
+    private final String links;
+    private final FileStore disk;
+    private final long reserve;
+    private final Deque<FileEntry> parents = new ArrayDeque<>();
+
+    private Extractor(ChunkStore store, Digest root, Path directory) throws IOException {
+        this.store = store;
+        tree = new TreeReader(store, root);
+        data = Libc.raw(directory.resolve("data"));
+        links = Libc.raw(Files.createDirectory(directory.resolve("links")));
+        disk = Files.getFileStore(directory);
+        reserve = Math.min(disk.getTotalSpace() / 10, MAX_RESERVE);
+    }
+
+    /**
+     * Extracts a tree, flushes it to disk, and returns its location.
+     *
+     * @param directory an empty directory that no other user can enter; the caller deletes it
+     */
+    public static Path extract(ChunkStore store, Digest root, Path directory) throws IOException {
+        try (OpenFile opened = OpenFile.open(Libc.raw(directory), 0)) { // syncfs reports the errors since this call
+            new Extractor(store, root, directory).run();
+            FileTree.delete(directory.resolve("links"));
+            opened.syncFileSystem();
+        }
+        return directory.resolve("data");
+    }
+
+    private void run() throws IOException {
+        MalformedTreeException.check(
+                tree.compareTo("") == 0 && tree.entry().status().type() == FileStatus.DIRECTORY,
+                "its root is not a directory");
+        for (int count = 0; tree.hasEntry(); tree.advance(), count++) {
+            FileEntry entry = tree.entry();
+            MalformedTreeException.check(count < FileEntry.MAX_COUNT, "it has too many files");
+            MalformedTreeException.check(entry.status().isSupported(), "it contains a device or a socket");
+            if (count > 0) {
+                enterParent(entry.path());
+            }
+            checkSpace();
+            create(entry);
+        }
+        while (!parents.isEmpty()) {
+            setAttributes(parents.pop());
+        }
+    }
+
+    private void enterParent(String path) throws IOException {
+        int split = path.lastIndexOf(FileEntry.SEPARATOR);
+        String name = path.substring(split + 1);
+        MalformedTreeException.check(split >= 0 && !name.contains("/") && !"..".startsWith(name), "a name is invalid");
+        while (!parents.isEmpty() && !parents.getFirst().path().equals(path.substring(0, split))) {
+            setAttributes(parents.pop()); // last, because new files would change its time and inherit its ACL
+        }
+        MalformedTreeException.check(
+                !parents.isEmpty() && parents.size() <= FileEntry.MAX_DEPTH, "a file has no valid parent directory");
+    }
+
+    private String path(FileEntry entry) {
+        return data + entry.path().replace(FileEntry.SEPARATOR, '/');
+    }
+
+    private void create(FileEntry entry) throws IOException {
+        FileStatus status = entry.status();
+        byte[] path = Libc.cString(path(entry));
+        if (status.type() == FileStatus.DIRECTORY) {
+            Libc.check(Libc.mkdir(path, 0700), "create a directory");
+            parents.push(entry);
+            return;
+        }
+        byte[] firstLink = Libc.cString(links + "/" + status.inode() + "-" + status.modified());
+        if (status.linked() && Libc.link(firstLink, path) == 0) {
+            return;
+        }
+        switch (status.type()) {
+            case FileStatus.SYMLINK -> Libc.check(Libc.symlink(Libc.cString(entry.target()), path), "create a link");
+            case FileStatus.FIFO -> Libc.check(Libc.mkfifo(path, 0600), "create a FIFO");
+            default -> write(entry);
+        }
+        setAttributes(entry);
+        if (status.linked()) {
+            Libc.check(Libc.link(path, firstLink), "create a hard link");
+        }
+    }
+
+    private void write(FileEntry entry) throws IOException {
+        try (OpenFile created = OpenFile.open(path(entry), Libc.O_CREAT | Libc.O_EXCL);
+                RandomAccessFile file = new RandomAccessFile(created.path(), "rw")) {
+            long previous = -1;
+            for (Block block = tree.nextBlock(); block != null; block = tree.nextBlock()) {
+                MalformedTreeException.check(
+                        block.index() > previous
+                                && block.index() <= entry.status().size() / Block.SIZE,
+                        "a block is out of place");
+                previous = block.index();
+                checkSpace();
+                byte[] bytes = Compression.load(store, block.chunk(), false);
+                boolean sparse = entry.status().sparse();
+                for (int at = 0, length; at < bytes.length; at += length) {
+                    length = Math.min(sparse ? PAGE : Block.SIZE, bytes.length - at);
+                    if (!sparse || !Arrays.equals(bytes, at, at + length, ZEROS, 0, length)) {
+                        file.seek(block.index() * Block.SIZE + at);
+                        file.write(bytes, at, length);
+                    }
+                }
+            }
+            file.setLength(entry.status().size());
+        }
+    }
+
+    /** Changing the owner clears the setuid bit and file capabilities, so it comes first. */
+    private void setAttributes(FileEntry entry) throws IOException {
+        FileStatus status = entry.status();
+        byte[] path = Libc.cString(path(entry));
+        Libc.check(Libc.lchown(path, status.user(), status.group()), "set the owner of a file");
+        if (status.type() != FileStatus.SYMLINK) {
+            for (Map.Entry<String, String> attribute : entry.attributes().entrySet()) {
+                String value = attribute.getValue();
+                Libc.check(
+                        Libc.lsetxattr(path, Libc.cString(attribute.getKey()), Libc.cString(value), value.length(), 0),
+                        "set an extended attribute");
+            }
+            Libc.check(Libc.chmod(path, status.mode() & 07777), "set the mode of a file");
+        }
+        Instant time = Instant.EPOCH.plusNanos(status.modified());
+        long[] times = {time.getEpochSecond(), time.getNano(), time.getEpochSecond(), time.getNano()};
+        Libc.check(Libc.utimensat(Libc.AT_FDCWD, path, times, Libc.AT_SYMLINK_NOFOLLOW), "set the time of a file");
+    }
+
+    private void checkSpace() throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("the restore was interrupted");
+        }
+        if (disk.getUsableSpace() < reserve) {
+            throw new IOException("the disk is full: less than " + CommandOutput.size(reserve) + " would remain");
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package org.bowline.volumes.files;
+
+import com.sun.jna.Function;
+import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The Linux system calls that Java 17 lacks, for amd64 and arm64 with glibc 2.30 or later. Java cannot open a file
+ * without the risk that a workload has just replaced it with a device, and supports neither arbitrary file names,
+ * holes, reflinks nor ACLs. The constants are from the kernel's {@code include/uapi} headers.
+ */
+final class Libc {
+    static final int AT_FDCWD = -100;
+    static final int AT_SYMLINK_NOFOLLOW = 0x100;
+    static final int AT_EMPTY_PATH = 0x1000;
+    static final int O_RDWR = 02;
+    static final int O_CREAT = 0100;
+    static final int O_EXCL = 0200;
+    static final int O_NOFOLLOW = Platform.isARM() ? 0100000 : 0400000;
+    static final int O_CLOEXEC = 02000000;
+    static final int O_PATH = 010000000;
+    static final int O_TMPFILE = 020000000 | (Platform.isARM() ? 040000 : 0200000);
+    static final int STATX_BASIC_STATS = 0x7ff;
+    static final int SEEK_DATA = 3;
+    static final long FICLONE = 0x40049409L;
+    static final int ENOENT = 2;
+    static final int ENXIO = 6;
+    static final int ENODATA = 61;
+    static final int EOPNOTSUPP = 95;
+
+    private static final Map<String, Function> FUNCTIONS = new ConcurrentHashMap<>();
+    private static final NativeLibrary LIBRARY;
+
+    static {
+        // By default, JNA unpacks its library into the user's home directory.
+        System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
+        LIBRARY = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME);
+    }
+
+    private Libc() {}
+
+    /** Converts a string with one byte per character to a C string. */
+    static byte[] cString(String text) {
+        return Arrays.copyOf(text.getBytes(StandardCharsets.ISO_8859_1), text.length() + 1);
+    }
+
+    /** Returns a path with one byte per character. */
+    static String raw(Path path) {
+        return new String(path.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns whether the last call failed with the given error. */
+    static boolean failedWith(long result, int error) {
+        return result < 0 && Native.getLastError() == error;
+    }
+
+    /** Returns the result of the last call, unless it failed. The action completes the sentence "cannot …". */
+    static long check(long result, String action) throws IOException {
+        if (result < 0) {
+            throw new IOException("cannot " + action + ": " + strerror(Native.getLastError()));
+        }
+        return result;
+    }
+
+    static String strerror(int error) {
+        return function("strerror").invokeString(new Object[] {error}, false);
+    }
+
+    static int openat(int directory, byte[] path, int flags, int mode) {
+        return callInt("openat", directory, path, flags, mode);
+    }
+
+    static int close(int file) {
+        return callInt("close", file);
+    }
+
+    static int statx(int directory, byte[] path, int flags, int mask, byte[] status) {
+        return callInt("statx", directory, path, flags, mask, status);
+    }
+
+    static long getdents64(int directory, byte[] entries, long size) {
+        return callLong("getdents64", directory, entries, size);
+    }
+
+    static long readlinkat(int directory, byte[] path, byte[] target, long size) {
+        return callLong("readlinkat", directory, path, target, size);
+    }
+
+    static long listxattr(byte[] path, byte[] names, long size) {
+        return callLong("listxattr", path, names, size);
+    }
+
+    static long getxattr(byte[] path, byte[] name, byte[] value, long size) {
+        return callLong("getxattr", path, name, value, size);
+    }
+
+    static long lseek(int file, long offset, int whence) {
+        return callLong("lseek", file, offset, whence);
+    }
+
+    static long pread(int file, ByteBuffer data, long size, long offset) {
+        return callLong("pread", file, data, size, offset);
+    }
+
+    static int ioctl(int file, long request, long argument) {
+        return callInt("ioctl", file, request, argument);
+    }
+
+    static int syncfs(int file) {
+        return callInt("syncfs", file);
+    }
+
+    static int mkdir(byte[] path, int mode) {
+        return callInt("mkdir", path, mode);
+    }
+
+    static int mkfifo(byte[] path, int mode) {
+        return callInt("mkfifo", path, mode);
+    }
+
+    static int symlink(byte[] target, byte[] path) {
+        return callInt("symlink", target, path);
+    }
+
+    static int link(byte[] existing, byte[] path) {
+        return callInt("link", existing, path);
+    }
+
+    static int lchown(byte[] path, int user, int group) {
+        return callInt("lchown", path, user, group);
+    }
+
+    static int chmod(byte[] path, int mode) {
+        return callInt("chmod", path, mode);
+    }
+
+    static int lsetxattr(byte[] path, byte[] name, byte[] value, long size, int flags) {
+        return callInt("lsetxattr", path, name, value, size, flags);
+    }
+
+    static int utimensat(int directory, byte[] path, long[] times, int flags) {
+        return callInt("utimensat", directory, path, times, flags);
+    }
+
+    private static int callInt(String name, Object... arguments) {
+        return function(name).invokeInt(arguments);
+    }
+
+    private static long callLong(String name, Object... arguments) {
+        return function(name).invokeLong(arguments);
+    }
+
+    /**
+     * JNA keeps a class that is mapped with {@code Native.register} forever, and with it every version of this module.
+     */
+    private static Function function(String name) {
+        return FUNCTIONS.computeIfAbsent(name, LIBRARY::getFunction);
+    }
+}

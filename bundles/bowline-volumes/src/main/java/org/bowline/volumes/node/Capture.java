@@ -1,0 +1,111 @@
+package org.bowline.volumes.node;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.volumes.files.VolumeScanner;
+import org.bowline.volumes.state.Snapshot;
+import org.jspecify.annotations.Nullable;
+
+/** One crash-consistent snapshot of several volumes on this host. Not thread-safe; the owner closes it. */
+final class Capture implements Closeable {
+    private static final int ATTEMPTS = 5;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+    private final ChunkStore store;
+    private final Map<String, VolumeScanner> scanners = new TreeMap<>(); // by volume
+    private Instant time = Instant.now();
+    private Duration pause = Duration.ZERO;
+
+    Capture(ChunkStore store) {
+        this.store = store;
+    }
+
+    /** @param base the root of a complete earlier snapshot, or null */
+    void add(String volume, Path directory, @Nullable Digest base) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new IOException(directory + " does not exist");
+        }
+        scanners.put(volume, new VolumeScanner(store, directory, base));
+    }
+
+    /** Returns the contents of each volume, which are then on disk. */
+    Map<String, Snapshot.Contents> run(List<PodFreezer.Hook> hooks, Duration maxPause) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            for (VolumeScanner scanner : scanners.values()) {
+                scanner.copy();
+            }
+            boolean consistent = scanWhilePaused(hooks, maxPause);
+            Map<String, Snapshot.Contents> contents = new HashMap<>();
+            for (Map.Entry<String, VolumeScanner> volume : scanners.entrySet()) {
+                VolumeScanner scanner = volume.getValue();
+                contents.put(
+                        volume.getKey(),
+                        new Snapshot.Contents(scanner.merge(), time, scanner.bytes(), pause.toMillis()));
+            }
+            if (consistent) {
+                store.flush();
+                return contents;
+            }
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+        }
+        throw new IOException("the pods could not be paused, because they kept starting or stopping");
+    }
+
+    /** Returns false if a pod has started or stopped, and so may have written during the scan. */
+    private boolean scanWhilePaused(List<PodFreezer.Hook> hooks, Duration maxPause) throws IOException {
+        Optional<Set<Path>> pods = PodFreezer.findPods(scanners.keySet());
+        if (pods.isEmpty()) {
+            return false;
+        }
+        if (pods.get().isEmpty() && hooks.isEmpty()) {
+            return scanUnmounted();
+        }
+        try (PodFreezer freezer = new PodFreezer(pods.get(), hooks, maxPause)) {
+            freezer.freeze();
+            time = Instant.now();
+            for (VolumeScanner scanner : scanners.values()) {
+                scanner.scan(() -> {
+                    if (freezer.hasExpired()) {
+                        throw new IOException(
+                                "the pods would be paused for more than %d s. Raise maxPauseSeconds, or use a file system with reflinks"
+                                        .formatted(maxPause.toSeconds()));
+                    }
+                });
+            }
+            boolean consistent = PodFreezer.findPods(scanners.keySet()).equals(pods) && freezer.isFrozen();
+            pause = freezer.pause();
+            return consistent;
+        } catch (NoSuchFileException e) {
+            return false; // the cgroup of a pod that has stopped
+        }
+    }
+
+    /** Needs no freezer and no watchdog process. Returns false if a pod has mounted a volume during the scan. */
+    private boolean scanUnmounted() throws IOException {
+        time = Instant.now();
+        pause = Duration.ZERO;
+        for (VolumeScanner scanner : scanners.values()) {
+            scanner.scan(() -> {});
+        }
+        return PodFreezer.findPods(scanners.keySet()).filter(Set::isEmpty).isPresent();
+    }
+
+    @Override
+    public void close() {
+        scanners.values().forEach(VolumeScanner::close);
+    }
+}

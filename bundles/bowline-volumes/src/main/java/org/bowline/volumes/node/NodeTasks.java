@@ -1,0 +1,313 @@
+package org.bowline.volumes.node;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
+import org.bowline.api.RefusedException;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.group.Group;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Peers;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
+import org.bowline.base.process.FileTree;
+import org.bowline.base.rpc.Rpc;
+import org.bowline.base.thread.ThreadPools;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.files.Extractor;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs tasks on the host of a volume, for the control plane. The client repeats its request until the task has ended,
+ * so a task survives a lost connection, and starts again after a restart of the agent.
+ *
+ * <p>Thread-safe. Calls block until the task ends, and throw {@link SnapshotRefusals#FAILED} if it fails. A call with
+ * the key of a recent task returns that task's result. Owns the threads {@code bowline-snapshot} and
+ * {@code bowline-restore}.
+ */
+@Component(
+        immediate = true,
+        service = {NodeTasks.class, ProtocolHandler.class})
+public final class NodeTasks implements ProtocolHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeTasks.class);
+    private static final Duration POLL = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofHours(12);
+    private static final Duration ABANDONED = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The shell commands to run in a container before and after the pause. An empty one is skipped. */
+    public record ContainerHook(String containerId, String before, String after) {}
+
+    /** @param volumes the names of the volumes to snapshot together */
+    public record Take(List<String> volumes, List<ContainerHook> hooks, Duration maxPause) {}
+
+    /** @param volume the volume to create; null only to fetch the snapshot */
+    private record Restore(long snapshot, Snapshot.@Nullable Source volume) {}
+
+    private enum Method {
+        TAKE,
+        RESTORE
+    }
+
+    /**
+     * A request, with the argument for its method.
+     *
+     * @param serial the catalog's serial number, which the host waits for
+     */
+    private record Call(
+            String key,
+            long serial,
+            @Nullable Take take,
+            @Nullable Restore restore) {}
+
+    /** Both fields are null while the task is running. */
+    private record Reply(
+            @Nullable Map<String, Snapshot.Contents> result,
+            @Nullable String failure) {}
+
+    private record Task(Future<Map<String, Snapshot.Contents>> result, long polledAt) {}
+
+    private final Group group;
+    private final Rpc rpc;
+    private final KubernetesAccess kubernetes;
+    private final SnapshotCatalog catalog;
+    private final LocalStore local;
+    private final Replicator replicator;
+    private final ExecutorService taking =
+            ThreadPools.queued("bowline-snapshot", 1); // two must never pause the same pod
+    private final ExecutorService restoring = ThreadPools.queued("bowline-restore", 1);
+    private final Map<String, Task> tasks = new HashMap<>(); // guarded by this
+
+    @Activate
+    public NodeTasks(
+            @Reference Group group,
+            @Reference Peers peers,
+            @Reference KubernetesAccess kubernetes,
+            @Reference SnapshotCatalog catalog,
+            @Reference LocalStore local,
+            @Reference Replicator replicator) {
+        this.group = group;
+        this.kubernetes = kubernetes;
+        this.catalog = catalog;
+        this.local = local;
+        this.replicator = replicator;
+        rpc = new Rpc(peers, protocol());
+        restoring.execute(this::cleanUp);
+    }
+
+    private void cleanUp() {
+        try {
+            PodFreezer.resumeAll();
+            FileTree.delete(kubernetes.volumeStagingPath());
+        } catch (IOException e) {
+            LOG.error("Cannot clean up after an interrupted snapshot or restore", e);
+        }
+    }
+
+    @Deactivate
+    public void close() throws InterruptedException {
+        taking.shutdownNow();
+        restoring.shutdownNow();
+        for (ExecutorService pool : List.of(taking, restoring)) {
+            pool.awaitTermination(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    /** Takes a snapshot, and returns the untrusted contents by volume. */
+    public Map<String, Snapshot.Contents> take(HostId host, String key, Take request, Watcher watcher)
+            throws IOException {
+        return call(host, Method.TAKE, new Call(key, catalog.serial(), request, null), watcher);
+    }
+
+    /** Copies a snapshot to a host. Unless the volume is null or exists, creates it there from the snapshot. */
+    public void restore(HostId host, String key, Snapshot snapshot, Snapshot.@Nullable Source volume, Watcher watcher)
+            throws IOException {
+        catalog.addHolder(snapshot.number(), host);
+        Call call =
+                new Call(key + "/" + snapshot.number(), catalog.serial(), null, new Restore(snapshot.number(), volume));
+        call(host, Method.RESTORE, call, watcher);
+    }
+
+    private Map<String, Snapshot.Contents> call(HostId host, Method method, Call call, Watcher watcher)
+            throws IOException {
+
+        for (long begin = System.nanoTime(); System.nanoTime() - begin < TIMEOUT.toNanos(); ) {
+            watcher.check();
+            long start = System.nanoTime();
+            Reply reply = host.equals(group.view().self()) ? poll(method, call) : pollRemote(host, method, call);
+            if (reply.failure() != null) {
+                throw new RefusedException(
+                        SnapshotRefusals.FAILED,
+                        "On " + group.view().name(host) + ", " + DisplayName.sanitise(reply.failure(), 300));
+            }
+            if (reply.result() != null) {
+                return reply.result();
+            }
+            LockSupport.parkNanos(POLL.toNanos() - (System.nanoTime() - start)); // only a hostile host answers early
+        }
+        throw new RefusedException(
+                SnapshotRefusals.FAILED,
+                "%s did not finish within %d hours".formatted(group.view().name(host), TIMEOUT.toHours()));
+    }
+
+    private Reply pollRemote(HostId host, Method method, Call call) throws IOException {
+        try {
+            return rpc.call(host, method, call, Reply.class);
+        } catch (RefusedException | InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException("The request to " + group.view().name(host) + " failed: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String protocol() {
+        return "snapshot-tasks/1";
+    }
+
+    @Override
+    public void handle(Channel channel) throws IOException {
+        Rpc.serve(channel, (client, request) -> {
+            if (!group.view().voters().contains(client)) {
+                throw new IOException(client + " is not a leader");
+            }
+            return poll(request.operation(Method.class), request.argument(Call.class));
+        });
+    }
+
+    private Reply poll(Method method, Call call) throws IOException {
+        replicator.awaitSerial(call.serial());
+        local.open(); // fails while the agent is starting, which the client retries
+        try {
+            return new Reply(task(method, call).get(POLL.toSeconds(), TimeUnit.SECONDS), null);
+        } catch (TimeoutException e) {
+            return new Reply(null, null);
+        } catch (ExecutionException | RejectedExecutionException e) {
+            if (taking.isShutdown()) {
+                throw new IOException("the volumes module is stopping", e);
+            }
+            LOG.debug("The task {} failed", call.key(), e);
+            return new Reply(null, SnapshotRefusals.detail(Objects.requireNonNullElse(e.getCause(), e)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    private synchronized Future<Map<String, Snapshot.Contents>> task(Method method, Call call) {
+        cancelAbandoned();
+        Task known = tasks.get(call.key());
+        Future<Map<String, Snapshot.Contents>> result = known != null ? known.result() : submit(method, call);
+        tasks.put(call.key(), new Task(result, System.nanoTime()));
+        return result;
+    }
+
+    private void cancelAbandoned() {
+        for (Iterator<Task> all = tasks.values().iterator(); all.hasNext(); ) {
+            Task task = all.next();
+            if (System.nanoTime() - task.polledAt() > ABANDONED.toNanos()) {
+                task.result().cancel(true);
+                all.remove();
+            }
+        }
+    }
+
+    private Future<Map<String, Snapshot.Contents>> submit(Method method, Call call) {
+        return switch (method) {
+            case TAKE -> taking.submit(() -> runTake(Objects.requireNonNull(call.take(), "take")));
+            case RESTORE -> restoring.submit(() -> runRestore(Objects.requireNonNull(call.restore(), "restore")));
+        };
+    }
+
+    private Map<String, Snapshot.Contents> runTake(Take request) throws IOException {
+        List<PodFreezer.Hook> hooks = request.hooks().stream()
+                .map(hook -> new PodFreezer.Hook(exec(hook, hook.before()), exec(hook, hook.after())))
+                .toList();
+        return local.use(store -> {
+            try (Capture capture = new Capture(store)) {
+                for (String volume : request.volumes()) {
+                    Optional<Snapshot> base = catalog.index().ofVolume(volume).stream()
+                            .filter(replicator::isComplete)
+                            .findFirst();
+                    capture.add(
+                            volume,
+                            kubernetes.volumePath(volume),
+                            base.map(Snapshot::root).orElse(null));
+                }
+                Map<String, Snapshot.Contents> contents = capture.run(hooks, request.maxPause());
+                contents.values().forEach(one -> local.pin(one.root()));
+                return contents;
+            }
+        });
+    }
+
+    private List<String> exec(ContainerHook hook, String command) {
+        return command.isEmpty()
+                ? List.of()
+                : Stream.concat(kubernetes.execCommand(hook.containerId()).stream(), Stream.of("sh", "-c", command))
+                        .toList();
+    }
+
+    private Map<String, Snapshot.Contents> runRestore(Restore request) throws IOException {
+        Snapshot snapshot = catalog.get(request.snapshot());
+        Snapshot.Source volume = request.volume();
+        return local.use(store -> {
+            while (true) {
+                replicator.copy(snapshot);
+                long lost = store.lost();
+                try {
+                    if (volume != null && !Files.exists(kubernetes.volumePath(volume.volume()))) {
+                        extract(store, snapshot, volume);
+                    }
+                    return Map.of();
+                } catch (IOException e) {
+                    if (store.lost() == lost) {
+                        throw e;
+                    }
+                    store.verify(); // finds all corrupt chunks, so that the next attempt repairs them at once
+                }
+            }
+        });
+    }
+
+    private void extract(ChunkStore store, Snapshot snapshot, Snapshot.Source volume) throws IOException {
+        Path staging = Files.createDirectories(
+                kubernetes.volumeStagingPath().resolve(UUID.randomUUID().toString()),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        try {
+            kubernetes.importVolume(
+                    volume.volume(), volume.claim(), Extractor.extract(store, snapshot.root(), staging));
+        } finally {
+            FileTree.delete(staging);
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package org.bowline.volumes.shell;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.api.console.CommandLine;
+import org.bowline.api.plan.Plan;
+import org.bowline.base.operation.Run;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.BowlineCommand;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.Table;
+import org.bowline.spi.shell.UsageException;
+import org.bowline.spi.shell.WordCompleter;
+import org.bowline.volumes.SnapshotRow;
+import org.bowline.volumes.Snapshots;
+import org.bowline.volumes.VolumeList;
+import org.bowline.volumes.VolumeMonitor;
+import org.bowline.volumes.VolumeStatus;
+import org.bowline.volumes.control.Replacement;
+import org.bowline.volumes.control.Replacements;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.SnapshotRefusals;
+
+/** The {@code volume:*} commands. */
+public final class VolumeCommands {
+    private VolumeCommands() {}
+
+    /** Completes the namespaces that have snapshots. */
+    @Service
+    public static final class Namespace extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return query(Snapshots.class, snapshots -> snapshots.list(""))
+                    .map(row -> row.claim().replaceFirst("/.*", ""))
+                    .distinct();
+        }
+    }
+
+    /** {@code volume:list} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(
+            scope = "volume",
+            name = "list",
+            description = "Lists the volumes, and the age and location of their copies.")
+    public static final class ListVolumes extends ListingCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            VolumeList volumes = service(VolumeMonitor.class).volumes();
+            Table<VolumeStatus> table = new Table<VolumeStatus>()
+                    .column("claim", VolumeStatus::claim)
+                    .column("node", VolumeStatus::hostName)
+                    .column("size", one -> KubernetesAccess.Volume.describeSize(one.bytes()))
+                    .column("state", VolumeStatus::state)
+                    .column("snapshot", one -> one.newest().map(SnapshotRow::name))
+                    .column("age", one -> one.newest().map(row -> Snapshot.describeAge(row.time(), Instant.now())))
+                    .column("copies", one -> one.newest().map(SnapshotRow::copies))
+                    .wide("volume", VolumeStatus::volume);
+            print(out, volumes, table, volumes.items(), "The cluster has no volumes.");
+            if (isHumanReadable()) {
+                for (VolumeStatus volume : volumes.items()) {
+                    volume.problem()
+                            .ifPresent(problem -> out.warn(CommandOutput.sentence(problem.detail(), problem.fix())));
+                }
+                volumes.ageSeconds().ifPresent(age -> out.progress("Status age: %d s", age));
+            }
+            return OK;
+        }
+    }
+
+    /** {@code volume:snapshots} */
+    @Service
+    @RequiresRole(Role.VIEWER)
+    @Command(scope = "volume", name = "snapshots", description = "Lists the snapshots of volumes, newest first.")
+    public static final class ListSnapshots extends ListingCommand {
+        @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM. Defaults to all.")
+        @Completion(Namespace.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Table<SnapshotRow> table = new Table<SnapshotRow>()
+                    .column("name", SnapshotRow::name)
+                    .column("claim", SnapshotRow::claim)
+                    .column("time", SnapshotRow::time)
+                    .column("trigger", SnapshotRow::trigger)
+                    .column("size", one -> CommandOutput.size(one.bytes()))
+                    .column("copies", SnapshotRow::copies)
+                    .wide("pause", one -> one.pauseMillis() + " ms");
+            print(
+                    out,
+                    table,
+                    service(Snapshots.class).list(Objects.requireNonNullElse(argument(words, "namespace"), "")),
+                    "There are no snapshots.");
+            return OK;
+        }
+    }
+
+    /** {@code volume:snapshot} */
+    @Service
+    @RequiresRole(Role.OPERATOR)
+    @Command(
+            scope = "volume",
+            name = "snapshot",
+            description = "Takes a snapshot of a namespace's volumes, and copies it.")
+    public static final class Take extends BowlineCommand {
+        @Argument(name = "namespace", multiValued = true, description = "The application's namespace.")
+        @Completion(Namespace.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Run<Job> run = service(Snapshots.class).take(required(words, "namespace"), out.actor());
+            awaitOperation(out, run.id(), SnapshotRefusals.FAILED);
+            Job job = run.state();
+            service(Snapshots.class).list(job.namespace()).stream()
+                    .filter(one -> one.name().equals(job.snapshot()))
+                    .forEach(one -> out.line(
+                            "Took the snapshot %s of %s with a pause of %d ms. Stored on: %s.",
+                            one.name(), one.claim(), one.pauseMillis(), CommandOutput.text(one.copies())));
+            return OK;
+        }
+    }
+
+    /** {@code volume:snapshot-delete} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "volume", name = "snapshot-delete", description = "Deletes snapshots from all hosts.")
+    public static final class Delete extends ConfirmedCommand {
+        @Option(name = "--all", description = "Deletes all snapshots of the namespace.")
+        boolean all;
+
+        @Argument(
+                name = "snapshots",
+                multiValued = true,
+                description = "The namespace, followed by the names of the snapshots.")
+        @Completion(Namespace.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            if (words.isEmpty() || all == (words.size() > 1)) {
+                throw new UsageException("Specify a namespace, and either the names of snapshots or --all.");
+            }
+            Snapshots snapshots = service(Snapshots.class);
+            String namespace = words.get(0);
+            List<String> names = all
+                    ? snapshots.list(namespace).stream()
+                            .map(SnapshotRow::name)
+                            .distinct()
+                            .toList()
+                    : words.subList(1, words.size());
+            return confirmAndRun(out, snapshots.planDelete(namespace, names), "Delete?", approval -> {
+                service(Snapshots.class).delete(namespace, names, approval, out.actor());
+                return "Deleted.";
+            });
+        }
+    }
+
+    /** A command that gives claims new volumes. */
+    public abstract static class ReplaceCommand extends ConfirmedCommand {
+        @Option(name = "--node", description = "The node for the new volumes. By default, one is chosen for you.")
+        @Completion(WordCompleter.HostName.class)
+        String node = "";
+
+        @Option(name = "--no-wait", description = "Returns once the operation has started. Follow it with op:wait.")
+        boolean noWait;
+
+        @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM, from volume:list.")
+        @Completion(Namespace.class)
+        List<String> words = List.of();
+
+        final int replace(CommandOutput out, Job.Type type, String snapshot) throws Exception {
+            Replacement request = Replacement.of(type, required(words, "namespace"), snapshot, node);
+            Plan plan = service(Replacements.class).prepare(request).plan();
+            return confirmAndRun(out, plan, "Continue?", approval -> {
+                Run<Job> run = service(Replacements.class).start(request, approval, out.actor());
+                if (noWait) {
+                    return "Started the operation " + run.id() + ".";
+                }
+                awaitOperation(out, run.id(), SnapshotRefusals.FAILED);
+                return run.state().title() + ": completed. The pods are starting.";
+            });
+        }
+    }
+
+    /** {@code volume:restore} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(
+            scope = "volume",
+            name = "restore",
+            description = "Restores volumes from a snapshot, and keeps the current ones.")
+    public static final class Restore extends ReplaceCommand {
+        @Option(
+                name = "--snapshot",
+                description = "The name, from volume:snapshots. Defaults to the newest available one.")
+        String snapshot = "";
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return replace(out, Job.Type.RESTORE, snapshot);
+        }
+    }
+
+    /** {@code volume:move} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "volume", name = "move", description = "Moves volumes to another node without losing data.")
+    public static final class Move extends ReplaceCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return replace(out, Job.Type.MOVE, "");
+        }
+    }
+}

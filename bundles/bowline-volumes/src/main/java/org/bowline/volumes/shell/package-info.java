@@ -1,0 +1,7 @@
+/** The {@code volume:*} commands. */
+@Header(name = "Karaf-Commands", value = "${@package}")
+@NullMarked
+package org.bowline.volumes.shell;
+
+import org.jspecify.annotations.NullMarked;
+import org.osgi.annotation.bundle.Header;

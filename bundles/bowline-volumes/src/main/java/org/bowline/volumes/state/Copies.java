@@ -1,0 +1,60 @@
+package org.bowline.volumes.state;
+
+import java.util.List;
+import java.util.Map;
+import org.bowline.api.identity.HostId;
+
+/**
+ * Which hosts have which snapshots at one moment.
+ *
+ * @param reports the reports of the reachable hosts
+ */
+public record Copies(Map<HostId, HolderReport> reports) {
+    /** Returns the reachable hosts that have the whole snapshot on disk, sorted by id. */
+    public List<HostId> of(Snapshot snapshot) {
+        return snapshot.holders().entrySet().stream()
+                .filter(holder -> hasCompleted(holder.getKey(), holder.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    private boolean hasCompleted(HostId host, long serial) {
+        HolderReport report = reports.get(host);
+        return report != null && report.hasCompleted(serial);
+    }
+
+    /** Like {@link #of}, but without the volume's own host. */
+    public List<HostId> elsewhere(Snapshot snapshot) {
+        return of(snapshot).stream()
+                .filter(host -> !host.equals(snapshot.source().host()))
+                .toList();
+    }
+
+    /** Returns whether a reachable host has the whole snapshot. */
+    public boolean isAvailable(Snapshot snapshot) {
+        return !of(snapshot).isEmpty();
+    }
+
+    /** Returns whether each holder has its copy, has reported a problem, or is unreachable. */
+    public boolean isSettled(Snapshot snapshot) {
+        List<HostId> complete = of(snapshot);
+        return snapshot.holders().keySet().stream()
+                .allMatch(host -> complete.contains(host) || !problem(host).isEmpty());
+    }
+
+    public boolean isReachable(HostId host) {
+        return reports.containsKey(host);
+    }
+
+    public boolean isFull(HostId host) {
+        HolderReport report = reports.get(host);
+        return report != null && report.full();
+    }
+
+    /** Returns why a host cannot copy snapshots, or an empty string. */
+    public String problem(HostId host) {
+        HolderReport report = reports.get(host);
+        return report != null ? report.problem() : "it is unreachable";
+    }
+}

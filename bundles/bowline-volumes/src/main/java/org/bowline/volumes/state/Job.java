@@ -1,0 +1,104 @@
+package org.bowline.volumes.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bowline.api.identity.HostId;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
+
+/**
+ * The plan and the current phase of an operation on the volumes of one namespace.
+ *
+ * @param snapshot the name of the snapshot to take; empty for a restore or a move
+ * @param trigger why that snapshot is taken
+ * @param items the claims that get a new volume
+ */
+public record Job(Type type, String namespace, String snapshot, Trigger trigger, List<Item> items, Phase phase) {
+    public Job {
+        items = List.copyOf(items);
+    }
+
+    /** What a job does. */
+    public enum Type {
+        SNAPSHOT,
+        RESTORE,
+        MOVE
+    }
+
+    /**
+     * The steps. Each can be repeated, so another node can continue after a crash.
+     *
+     * <pre>
+     * snapshot:       SNAPSHOTTING
+     * restore, move:  COPYING - STOPPING - FINALISING - SWITCHING
+     *                              +-----------+------- REVERTING
+     * </pre>
+     */
+    public enum Phase {
+        /** Takes a snapshot of the namespace's volumes. */
+        SNAPSHOTTING,
+        /** Copies the data to the new volumes' hosts while the pods run. */
+        COPYING,
+        /** Blocks the claims, and stops their pods. */
+        STOPPING,
+        /** Copies the last changes of a move, and lists a first snapshot of each new volume. */
+        FINALISING,
+        /** Binds the claims to the new volumes. */
+        SWITCHING,
+        /** Binds the claims to the old volumes after a failure or a cancellation. */
+        REVERTING
+    }
+
+    /**
+     * A claim that is deleted, and created again for another volume.
+     *
+     * @param snapshot the number of the snapshot to restore; 0 for a move
+     * @param claimUid identifies the old claim
+     * @param manifest the claim to create. It is untyped so that hosts can list jobs without the Kubernetes client
+     */
+    public record Item(Source from, Source to, long snapshot, String claimUid, Map<?, ?> manifest) {}
+
+    public static Job snapshot(String namespace, String name, Trigger trigger) {
+        return new Job(Type.SNAPSHOT, namespace, name, trigger, List.of(), Phase.SNAPSHOTTING);
+    }
+
+    public static Job replace(Type type, String namespace, List<Item> items) {
+        return new Job(type, namespace, "", Trigger.TRANSFER, items, Phase.COPYING);
+    }
+
+    public Job in(Phase next) {
+        return new Job(type, namespace, snapshot, trigger, items, next);
+    }
+
+    public List<Source> oldVolumes() {
+        return items.stream().map(Item::from).toList();
+    }
+
+    /** Returns whether an old or a new volume is on the host. */
+    public boolean involves(HostId host) {
+        return items.stream()
+                .anyMatch(item ->
+                        item.from().host().equals(host) || item.to().host().equals(host));
+    }
+
+    public String title() {
+        String claims = oldVolumes().stream().map(Source::claim).collect(Collectors.joining(", "));
+        return switch (type) {
+            case SNAPSHOT -> "Take the snapshot " + snapshot + " of " + namespace;
+            case RESTORE -> "Restore " + claims;
+            case MOVE -> "Move " + claims;
+        };
+    }
+
+    public String activity() {
+        return switch (phase) {
+            case SNAPSHOTTING -> "Taking a snapshot";
+            case COPYING -> "Copying the data";
+            case STOPPING -> "Stopping the pods";
+            case FINALISING -> type == Type.MOVE ? "Copying the last changes" : "Protecting the new volumes";
+            case SWITCHING -> "Switching to the new volumes";
+            case REVERTING -> "Returning to the old volumes";
+        };
+    }
+}

@@ -1,0 +1,121 @@
+package org.bowline.volumes.state;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
+
+/**
+ * The snapshot of one volume. The snapshots that were taken together in a namespace share a name.
+ *
+ * @param number orders all snapshots, independently of the clocks
+ * @param holders the hosts that should store the snapshot, each with the serial number of that assignment
+ * @param copied whether another host than the volume's has ever reported a complete copy
+ */
+public record Snapshot(
+        long number,
+        String name,
+        Trigger trigger,
+        Source source,
+        Contents contents,
+        Map<HostId, Long> holders,
+        boolean copied) {
+    public Snapshot {
+        Objects.requireNonNull(name, "name");
+        Objects.requireNonNull(source, "source");
+        Objects.requireNonNull(contents, "contents");
+        holders = Map.copyOf(holders);
+    }
+
+    /** Why a snapshot was taken, which determines its {@link SnapshotRetention}. */
+    public enum Trigger {
+        @JsonProperty("scheduled")
+        SCHEDULED,
+        @JsonProperty("manual")
+        MANUAL,
+        @JsonProperty("before-upgrade")
+        BEFORE_UPGRADE,
+        /** For a move or a site backup, or the first state of a restored volume. */
+        @JsonProperty("transfer")
+        TRANSFER,
+        /** Imported from a site backup. The volume is restored from it automatically. */
+        @JsonProperty("backup")
+        BACKUP,
+        /** The last state of a volume that its claim no longer uses. */
+        @JsonProperty("released")
+        RELEASED,
+        /** Listed again after a takeover. Only its holder vouches for it, so it is restored only by name. */
+        @JsonProperty("recovered")
+        RECOVERED
+    }
+
+    /**
+     * @param claim as {@code namespace/name}
+     * @param volume the name of the PersistentVolume
+     */
+    public record Source(String claim, String volume, HostId host) {
+        public Source {
+            Objects.requireNonNull(claim, "claim");
+            Objects.requireNonNull(volume, "volume");
+            Objects.requireNonNull(host, "host");
+        }
+
+        public String namespace() {
+            return claim.substring(0, claim.indexOf('/'));
+        }
+
+        /** Returns the claim's name without its namespace. */
+        public String claimName() {
+            return claim.substring(claim.indexOf('/') + 1);
+        }
+
+        /** @param target a namespace, or {@code namespace/claim} */
+        public boolean matches(String target) {
+            return target.equals(namespace()) || target.equals(claim);
+        }
+    }
+
+    /**
+     * @param time when the pods were paused
+     * @param bytes the total size of the files
+     */
+    public record Contents(Digest root, Instant time, long bytes, long pauseMillis) {
+        public Contents {
+            Objects.requireNonNull(root, "root");
+            Objects.requireNonNull(time, "time");
+        }
+
+        public Contents at(Instant other) {
+            return new Contents(root, other, bytes, pauseMillis);
+        }
+    }
+
+    public boolean isRecovered() {
+        return trigger == Trigger.RECOVERED;
+    }
+
+    public Digest root() {
+        return contents.root();
+    }
+
+    public Instant time() {
+        return contents.time();
+    }
+
+    /** Returns the distance of a time from now, such as "3 min". */
+    public static String describeAge(Instant time, Instant now) {
+        Duration age = Duration.between(time, now).abs();
+        if (age.toHours() >= 2) {
+            return age.toDays() >= 2 ? age.toDays() + " days" : age.toHours() + " h";
+        }
+        return age.toMinutes() >= 2 ? age.toMinutes() + " min" : age.toSeconds() + " s";
+    }
+
+    /** Returns the distance from now. A snapshot from the future is of unknown age, so it does not count as recent. */
+    public Duration age(Instant now) {
+        return Duration.between(time(), now).abs();
+    }
+}

@@ -1,0 +1,57 @@
+package org.bowline.volumes.state;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
+
+/** The refusals of this module. */
+public final class SnapshotRefusals {
+    public static final RefusalType BUSY = RefusalType.of(
+            "volumes-busy",
+            409,
+            "Another operation on these volumes is running",
+            "Wait for it to finish, or cancel it with op:cancel.");
+    public static final RefusalType NO_COPY = RefusalType.of(
+            "snapshot-unavailable",
+            409,
+            "The data is not available",
+            "Bring back a host that has it, or restore another snapshot from volume:snapshots.");
+    public static final RefusalType AGENT_DOWN = RefusalType.of(
+            "volume-agent-unavailable",
+            503,
+            "The agent on the volume's host does not respond",
+            "The host and its data are still there. Start its agent or wait for it, and try again.");
+    public static final RefusalType NO_NODE = RefusalType.of(
+            "volume-node-unavailable",
+            409,
+            "No node can take the volume",
+            "Choose a reachable node that runs workloads, or add one to the cluster.");
+
+    public static final RefusalType STALE = RefusalType.of(
+            "volumes-unknown", 503, "The state of the volumes is unknown", "Check the Cluster page, and try again.");
+
+    /** A failure that a host has reported. Unlike a connection error, it is not retried. */
+    public static final RefusalType FAILED = RefusalType.of(
+            "volume-operation-failed",
+            409,
+            "The operation on the volumes did not complete",
+            "Check the volumes with volume:list before you try again.");
+
+    private SnapshotRefusals() {}
+
+    public static boolean isFinal(IOException e) {
+        return e instanceof RefusedException refused && refused.refusal() == FAILED;
+    }
+
+    /** Returns the message of an exception without the title and the fix of a refusal. */
+    public static String detail(Throwable e) {
+        if (e instanceof RefusedException refused) {
+            return refused.refusal() == Refusal.STORE_FULL
+                    ? "the disk or its budget for snapshots is full"
+                    : refused.detail();
+        }
+        return e.getMessage() == null || e instanceof FileSystemException ? e.toString() : e.getMessage();
+    }
+}

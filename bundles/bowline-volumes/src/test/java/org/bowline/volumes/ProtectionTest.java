@@ -1,0 +1,163 @@
+package org.bowline.volumes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.volumes.TestCluster.A;
+import static org.bowline.volumes.TestCluster.B;
+import static org.bowline.volumes.TestCluster.C;
+import static org.bowline.volumes.TestCluster.NOW;
+import static org.bowline.volumes.state.Snapshot.Trigger.BACKUP;
+import static org.bowline.volumes.state.Snapshot.Trigger.RELEASED;
+import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
+
+import java.util.List;
+import org.bowline.api.Reason;
+import org.bowline.volumes.VolumeStatus.State;
+import org.bowline.volumes.control.VolumeIndex;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.junit.jupiter.api.Test;
+
+class ProtectionTest {
+    private final TestCluster cluster = new TestCluster();
+
+    private State state(String failure) {
+        return status(0, failure).state();
+    }
+
+    private VolumeStatus status(int volume, String failure) {
+        return new Protection(cluster.view(), cluster.volumes.get(volume), failure, NOW).status("");
+    }
+
+    private Reason problem() {
+        return status(0, "").problem().orElseThrow();
+    }
+
+    @Test
+    void onlyCopiesOnOtherReachableNodesCount() {
+        cluster.add(SCHEDULED, 1, A, B, C);
+        assertThat(state("")).isEqualTo(State.PROTECTED);
+        cluster.lost.add(C);
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+        cluster.lost.add(B);
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        cluster.lost.add(A);
+        assertThat(state("")).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void aRecentLocalSnapshotDoesNotHideAnOldCopy() {
+        cluster.add(SCHEDULED, 40, A, B, C);
+        cluster.add(SCHEDULED, 1, A);
+        assertThat(state("")).isEqualTo(State.STALE);
+    }
+
+    @Test
+    void aCopyFromTheFutureIsNotRecent() {
+        cluster.add(SCHEDULED, -600, A, B, C);
+        assertThat(state("")).isEqualTo(State.STALE);
+    }
+
+    @Test
+    void aFailedSnapshotIsReportedBeforeTheCopiesAreOld() {
+        cluster.add(SCHEDULED, 16, A, B, C);
+        assertThat(state("The disk is full")).isEqualTo(State.DEGRADED);
+    }
+
+    @Test
+    void aNewVolumeIsPendingOnlyWhileACopyCanBeExpected() {
+        cluster.createdSecondsAgo(300);
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        cluster.createdSecondsAgo(299);
+        assertThat(state("")).isEqualTo(State.PENDING);
+        assertThat(state("The disk is full")).isEqualTo(State.UNPROTECTED);
+        cluster.nodes.retainAll(List.of(A));
+        assertThat(problem().fix()).contains("Add a node");
+    }
+
+    @Test
+    void oneCopyIsEnoughWithTwoNodesAndOneSnapshotMayBeMissed() {
+        cluster.nodes.retainAll(List.of(A, B));
+        cluster.add(SCHEDULED, 31, A, B);
+
+        assertThat(state("")).isEqualTo(State.PROTECTED);
+        assertThat(status(0, "").problem()).isEmpty();
+    }
+
+    @Test
+    void theSettingsCanAcceptTheRiskButDoNotHideALostHost() {
+        cluster.add(SCHEDULED, 1, A);
+        cluster.copies = 0;
+        assertThat(state("")).isEqualTo(State.LOCAL);
+        cluster.excluded.add("shop");
+        assertThat(state("")).isEqualTo(State.EXCLUDED);
+        cluster.lost.add(A);
+        assertThat(state("")).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void anAssignedCopyDoesNotCountUntilItIsComplete() {
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.failing.add(C);
+
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+        assertThat(problem().detail()).contains("edge-c", "I/O error");
+    }
+
+    @Test
+    void suggestsTheRecoveryThatLosesTheLeast() {
+        cluster.nodes.remove(A);
+        assertThat(problem().fix()).contains("volume:move");
+        cluster.lost.add(A);
+        assertThat(problem().fix()).doesNotContain("volume:");
+        cluster.add(SCHEDULED, 1, A, B);
+        assertThat(problem().fix()).contains("volume:restore");
+    }
+
+    @Test
+    void aVolumeIsUnavailableUntilItHasBeenRestoredFromTheSiteBackup() {
+        cluster.add(BACKUP, 1, A, B, C);
+
+        assertThat(state("")).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void anOldSecondCopyDoesNotCount() {
+        cluster.add(SCHEDULED, 40, A, B, C);
+        cluster.add(SCHEDULED, 1, A, B);
+
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+    }
+
+    @Test
+    void anOldCopyIsAProblemUnlessTheVolumeIsUnused() {
+        cluster.add(SCHEDULED, 40, A, B, C);
+        cluster.add(cluster.addVolume("wiki/data", B, VolumeIndex.Use.UNUSED), SCHEDULED, 40, B, C);
+
+        assertThat(problem().detail()).contains("no recent copy");
+        assertThat(status(1, "").state()).isEqualTo(State.UNUSED);
+        assertThat(status(1, "").problem()).isEmpty();
+    }
+
+    @Test
+    void aReplacedVolumeOffersOnlyItsLastState() {
+        Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.REPLACED);
+        cluster.add(old, SCHEDULED, 9, B, C);
+        assertThat(status(1, "").newest()).isEmpty();
+
+        cluster.add(old, RELEASED, 1, B);
+        assertThat(status(1, "").newest()).map(SnapshotRow::name).contains("1m");
+    }
+
+    @Test
+    void aFullNodePointsToItsRecoveredSnapshotsBecauseTheyNeverExpire() {
+        cluster.add(Snapshot.Trigger.RECOVERED, 1, B);
+        cluster.full.add(C);
+        assertThat(problem().fix()).doesNotContain("recovered");
+
+        cluster.full.add(B);
+        assertThat(problem().fix()).doesNotContain("recovered");
+
+        cluster.failing.add(B);
+        assertThat(problem().fix()).contains("recovered", "edge-b");
+    }
+}

@@ -1,0 +1,228 @@
+package org.bowline.volumes.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.volumes.control.Fixtures.assertRefused;
+import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
+import static org.bowline.volumes.state.Snapshot.Trigger.RELEASED;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.testkit.InterruptedSteps;
+import org.bowline.volumes.ApplicationSnapshots;
+import org.bowline.volumes.TestCluster;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Job.Phase;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.junit.jupiter.api.Test;
+
+/** Tests that work on one volume, pod or node neither disturbs nor waits for the others. */
+class InterferenceApiIT extends VolumeScenario {
+    /** Returns a schedule in which the first snapshot is due. */
+    private Schedule overdue() throws IOException {
+        return new Schedule(a.reader.cached(), Instant.now().plus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void theScheduleStartsNothingDuringAJob() throws IOException {
+        AtomicInteger ended = new AtomicInteger();
+        ScheduledSnapshots scheduled = new ScheduledSnapshots(a.catalog, a.jobs, a.snapshotter, ended::incrementAndGet);
+        a.jobs.voters().setReady(true);
+        start(Job.Type.MOVE, "c");
+
+        scheduled.startDue(overdue());
+        scheduled.close();
+
+        assertThat(ended).hasValue(0);
+    }
+
+    @Test
+    void aNodeThatNoLongerRunsTheScheduleRecordsNeitherASnapshotNorAFailure() throws IOException {
+        AtomicInteger ended = new AtomicInteger();
+        ScheduledSnapshots scheduled = new ScheduledSnapshots(a.catalog, a.jobs, a.snapshotter, ended::incrementAndGet);
+        resources.push(scheduled::close);
+        c.jobs.voters().setReady(true);
+
+        scheduled.startDue(overdue());
+        await().until(() -> ended.get() == 1);
+
+        assertThat(a.catalog.index().all()).isEmpty();
+        assertThat(a.catalog.failure(namespace)).isEmpty();
+    }
+
+    @Test
+    void failingHostsDoNotPreventTheSnapshotsOfAnother() {
+        List<Source> volumes = List.of(
+                new Source(namespace + "/log", "pvc-1", TestCluster.A),
+                new Source(namespace + "/spool", "pvc-2", TestCluster.B),
+                original);
+
+        assertRefused(SnapshotRefusals.FAILED, () -> a.snapshotter.take(volumes, "partial", MANUAL, () -> {}));
+
+        assertThat(a.catalog.index().all()).extracting(Snapshot::source).containsExactly(original);
+    }
+
+    @Test
+    void aBrokenHookFailsOnlyTheSnapshotsOfAVolumeInUse() throws IOException {
+        createPod("database", "data")
+                .accept(pod -> pod.getMetadata()
+                        .setAnnotations(
+                                Map.of("bowline.io/pre-snapshot", "sync", "bowline.io/snapshot-container", "absent")));
+
+        assertRefused(SnapshotRefusals.FAILED, () -> snapshot("manual"));
+        a.snapshotter.take(List.of(original), "last", RELEASED, () -> {});
+
+        assertThat(a.catalog.index().all()).extracting(Snapshot::name).containsExactly("last");
+    }
+
+    @Test
+    void aManualSnapshotClearsTheFailureOfTheSchedule() throws IOException {
+        a.catalog.setFailure(namespace, "An earlier failure");
+
+        a.snapshots.take(namespace, USER);
+
+        assertThat(finish()).isEmpty();
+        assertThat(a.catalog.failure(namespace)).isEmpty();
+    }
+
+    @Test
+    void aMoveKeepsTheClaimsOwnerAndAPodThatIsWaitingForANode() throws IOException {
+        claim().accept(claim -> claim.getMetadata().setOwnerReferences(List.of(Fixtures.owner("StatefulSet"))));
+        Pod waiting = Fixtures.pod(namespace, "database", "data");
+        waiting.getSpec().setNodeName(null);
+        api.resource(waiting).create();
+        SERVER.awaitState(state -> !state.pods().in(namespace).isEmpty());
+
+        start(Job.Type.MOVE, "c");
+
+        assertThat(finish()).isEmpty();
+        assertThat(api.resource(waiting).get()).isNotNull();
+        assertThat(claim().require().getMetadata().getOwnerReferences()).hasSize(1);
+    }
+
+    @Test
+    void aMoveWaitsForThePodsOfAllItsClaims() throws IOException {
+        createVolume("spool");
+        createPod("database", "data");
+        start(Job.Type.MOVE, "c");
+        advanceTo(Phase.STOPPING);
+
+        a.step(new InterruptedSteps<>(a.steps, 15));
+
+        assertThat(lastJob().progress().lastError()).contains("stopped the step");
+    }
+
+    @Test
+    void aClaimThatWasCreatedAgainIsNotDeleted() throws IOException {
+        start(Job.Type.MOVE, "c");
+        advanceTo(Phase.STOPPING);
+        claim().delete();
+        await().until(() -> claim().get() == null);
+        Source next = createVolume("data");
+
+        a.step(a.steps);
+
+        assertThat(claim().require().isMarkedForDeletion()).isFalse();
+        assertThat(finish()).contains("was deleted");
+        assertThat(current()).isEqualTo(next);
+    }
+
+    @Test
+    void aNodeWhoseApiServerHasFailedLeavesTheWorkToOthers() {
+        a.startController();
+        await().until(a.jobs.voters()::isFirst);
+
+        driver.lost.add(a.id);
+        driver.notifyListeners();
+
+        await().until(() -> c.jobs.voters().ready().isEmpty());
+    }
+
+    @Test
+    void aRollbackRestoresOnlyItsOwnClaimsAndCanBeCancelled() throws IOException {
+        Source neighbour = createVolume("wiki");
+        a.snapshotter.take(List.of(neighbour), "upgrade", MANUAL, () -> {});
+        snapshot("upgrade");
+        VolumeSnapshots service = new ApplicationSnapshots(a.reader, a.jobs, a.replacements);
+        Map<String, HostId> targets = service.planRestore(namespace, "upgrade", original.claim()::equals)
+                .targets();
+        assertThat(targets).containsOnlyKeys(original.volume());
+        assertThatIOException()
+                .isThrownBy(() -> service.restore("rollback", namespace, "upgrade", targets, USER, () -> {
+                    if (a.jobs.running(namespace).isPresent()) {
+                        throw new IOException("cancelled");
+                    }
+                }))
+                .withMessage("cancelled");
+
+        assertThat(service.cancelRestore("rollback", namespace, this::finish)).isFalse();
+
+        assertThat(current()).isEqualTo(original);
+    }
+
+    @Test
+    void aRemovalWaitsNeitherForExcludedSnapshotsNorForJobsOnOtherNodes() throws IOException {
+        site.set("copies", "0");
+        a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
+        await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
+        site.set("excluded", namespace);
+        resources.push(new NodeEvacuation(a.kubernetes, a.reader, a.jobs, a.replacements)::close);
+        KubernetesAccess.RemovalGuard guard = driver.guards.get(0);
+        guard.check(b.id);
+
+        start(Job.Type.MOVE, "c");
+
+        guard.check(a.id);
+        assertThatIOException().isThrownBy(() -> guard.check(c.id)).withMessageContaining("operation");
+    }
+
+    @Test
+    void aSiteBackupIsRestoredDespiteARunningHostAndAFailedMove() throws IOException {
+        a.snapshotter.record(Map.of(original, snapshot("first").contents()), "backup", Snapshot.Trigger.BACKUP);
+        await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
+        a.jobs.cancel(start(Job.Type.MOVE, "c").id(), USER);
+        assertThat(finish()).contains("Cancelled");
+        a.catalog.setFailure(namespace, "An earlier failure");
+
+        a.replacements.startAutomatically(Job.Type.RESTORE, namespace, original::equals);
+
+        assertThat(finish()).isEmpty();
+        assertThat(a.catalog.failure(namespace)).isEmpty();
+    }
+
+    @Test
+    void aPodIsDeletedByForceOnlyIfItsOwnHostIsLost() throws IOException {
+        var database = createPod("database", "data");
+        start(Job.Type.MOVE, "c");
+        advanceTo(Phase.STOPPING);
+
+        powerOff(c);
+        a.step(new InterruptedSteps<>(a.steps, 10));
+        assertThat(database.get()).isNotNull().matches(Pod::isMarkedForDeletion);
+
+        powerOff(b);
+        a.step(a.steps);
+        assertThat(database.get()).isNull();
+    }
+
+    @Test
+    void aSuccessfulMoveDoesNotDelayAnAutomaticOne() throws IOException {
+        start(Job.Type.MOVE, "c");
+        assertThat(finish()).isEmpty();
+
+        a.replacements.startAutomatically(Job.Type.MOVE, namespace, volume -> true);
+
+        assertThat(a.jobs.unfinished()).hasSize(1);
+    }
+}

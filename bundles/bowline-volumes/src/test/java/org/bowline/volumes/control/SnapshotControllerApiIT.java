@@ -1,0 +1,364 @@
+package org.bowline.volumes.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.volumes.control.Fixtures.assertRefused;
+import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
+import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.Refusal;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.api.plan.Approval;
+import org.bowline.base.process.FileTree;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.testkit.CommandRunner;
+import org.bowline.volumes.ApplicationSnapshots;
+import org.bowline.volumes.SnapshotBackupPart;
+import org.bowline.volumes.SnapshotRow;
+import org.bowline.volumes.VolumeStatus;
+import org.bowline.volumes.VolumeStatus.State;
+import org.bowline.volumes.shell.VolumeCommands;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.junit.jupiter.api.Test;
+
+class SnapshotControllerApiIT extends VolumeScenario {
+    private void addSnapshot(Snapshot like, String name, Trigger trigger, Duration age) throws IOException {
+        a.snapshotter.record(Map.of(original, like.contents().at(Instant.now().minus(age))), name, trigger);
+    }
+
+    private SnapshotBackupPart backupPart() {
+        SnapshotBackupPart part =
+                new SnapshotBackupPart(a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator);
+        resources.push(part::close);
+        return part;
+    }
+
+    private List<State> states() throws IOException {
+        return a.monitor.volumes().items().stream().map(VolumeStatus::state).toList();
+    }
+
+    private List<String> names() {
+        return a.snapshots.list("").stream().map(SnapshotRow::name).toList();
+    }
+
+    @Test
+    void takesASnapshotWhenItBecomesDueWithoutAnyEvent() throws Exception {
+        addSnapshot(snapshot("first"), "old", MANUAL, Duration.ofMinutes(15).minusSeconds(2));
+        a.catalog.setFailure(namespace, "An earlier failure");
+
+        a.startController();
+
+        await().until(() -> a.catalog.index().newestIs(original, SCHEDULED));
+        await().until(this::states, List.of(State.PROTECTED)::equals);
+        assertThat(names()).hasSize(3);
+    }
+
+    @Test
+    void aShorterIntervalAppliesAtOnceAndAFailureIsReported() throws Exception {
+        addSnapshot(snapshot("first"), "old", MANUAL, Duration.ofMinutes(2));
+        FileTree.delete(rows(original).getParent());
+        a.startController();
+        await().until(a.jobs.voters()::isFirst);
+
+        site.set("intervalMinutes", "1");
+
+        await().until(this::states, List.of(State.DEGRADED)::equals);
+        assertThat(a.monitor.problems().get(0).reason().detail()).contains("does not exist");
+    }
+
+    @Test
+    void retentionAndStatusSendNoRequestToTheApiServer() throws Exception {
+        Snapshot manual = snapshot("manual");
+        site.set("keepHourly", "0");
+        site.set("keepDaily", "0");
+        int uses = driver.apiUses.get();
+        a.startController();
+
+        for (int number = 1; number <= 6; number++) {
+            addSnapshot(manual, "s" + number, SCHEDULED, Duration.ZERO);
+        }
+
+        await().until(this::names, List.of("s6", "s5", "s4", "s3", "manual")::equals);
+        assertThat(states()).containsExactly(State.PROTECTED);
+        assertThat(driver.apiUses).hasValue(uses);
+    }
+
+    @Test
+    void retentionSparesTheSnapshotsOfARunningJob() throws Exception {
+        Snapshot manual = snapshot("manual");
+        site.set("keepHourly", "0");
+        site.set("keepDaily", "0");
+        Source other = new Source("other/data", "pvc-other", b.id);
+        for (int number = 1; number <= 5; number++) {
+            a.snapshotter.record(
+                    Map.of(original, manual.contents(), other, manual.contents()), "s" + number, SCHEDULED);
+        }
+        createPod("database", "data"); // never stops
+        start(Job.Type.RESTORE, "");
+
+        a.startController();
+
+        await().until(() -> a.catalog.index().named(other, "s1").isEmpty());
+        assertThat(a.catalog.index().named(original, "s1")).isPresent();
+    }
+
+    @Test
+    void anUnrelatedChangeRebuildsNoIndex() throws Exception {
+        snapshot("first");
+        ClusterVolumes before = a.reader.cached();
+
+        createPod("web");
+        site.setLeaving(Set.of());
+
+        assertThat(a.reader.cached().volumes()).isSameAs(before.volumes());
+        assertThat(a.reader.cached().snapshots()).isSameAs(before.snapshots());
+    }
+
+    @Test
+    void aStaleCacheIsNeverGreenAndItsNodeStopsActing() throws Exception {
+        snapshot("first");
+        a.startController();
+        await().until(a.jobs.voters()::isFirst);
+        assertThat(states()).containsExactly(State.PROTECTED);
+        assertThat(a.monitor.problems()).isEmpty();
+
+        driver.setCacheAge(Duration.ofSeconds(42));
+
+        assertThat(states()).containsExactly(State.UNKNOWN);
+        assertThat(a.monitor.volumes().ageSeconds()).contains(42L);
+        assertThat(a.monitor.problems()).singleElement().matches(SiteCheck.Finding::alert);
+        await().until(() -> c.jobs.voters().ready().isEmpty());
+    }
+
+    @Test
+    void restoresTheVolumeOfALostHostAfterTheDelay() throws Exception {
+        snapshot("first");
+        site.set("autoRestore", namespace);
+        site.set("autoRestoreSeconds", "1");
+        a.startController();
+        c.startController();
+        Instant lostAt = Instant.now();
+
+        powerOff(b);
+
+        awaitSuccess();
+        assertThat(lastJob().since()).isAfter(lostAt.plusSeconds(1));
+        assertThat(current().host()).isNotEqualTo(b.id);
+        assertThat(rows(current())).hasContent("first");
+    }
+
+    @Test
+    void reportsWhyAnAutomaticRestoreIsImpossible() throws Exception {
+        site.set("copies", "0");
+        a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
+        site.set("autoRestore", namespace);
+        site.set("autoRestoreSeconds", "0");
+        powerOff(b);
+
+        a.startController();
+
+        await().until(() -> a.monitor.problems().get(0).reason().detail().contains("automatic restore failed"));
+    }
+
+    @Test
+    void aRestoreCanBeUndoneWithTheLastSnapshotOfTheReplacedVolume() throws Exception {
+        a.startController();
+        CommandRunner shell = new CommandRunner(
+                List.of(VolumeCommands.Take.class, VolumeCommands.Restore.class, VolumeCommands.ListVolumes.class),
+                a.snapshots,
+                a.replacements,
+                a.monitor,
+                a.jobs);
+        assertThat(shell.run("volume:snapshot", namespace).out()).contains("Took the snapshot");
+        Files.writeString(rows(original), "second");
+        CommandRunner.Result restored = shell.run("volume:restore", namespace, "-y");
+        assertThat(restored.out() + restored.error()).contains("loses the changes since", "completed");
+        await().until(this::states, List.of(State.PROTECTED, State.REPLACED)::equals);
+        String offer = await().until(() -> a.monitor.volumes().items().get(1).newest(), Optional::isPresent)
+                .orElseThrow()
+                .name();
+        assertThat(shell.run("volume:list").out()).contains(offer);
+
+        assertThat(shell.run("volume:restore", namespace, "-y", "--snapshot", offer)
+                        .code())
+                .isZero();
+
+        assertThat(rows(current())).hasContent("second");
+    }
+
+    @Test
+    void aNodeIsRemovedOnlyAfterItsVolumesAndSnapshotsHaveMoved() throws Exception {
+        site.set("copies", "0");
+        a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
+        resources.push(new NodeEvacuation(a.kubernetes, a.reader, a.jobs, a.replacements)::close);
+        KubernetesAccess.RemovalGuard guard = driver.guards.get(0);
+        guard.check(c.id);
+        site.setLeaving(Set.of(b.id));
+
+        assertThatIOException().isThrownBy(() -> guard.check(b.id)).withMessageContaining("Moving");
+        assertThatIOException()
+                .isThrownBy(() -> guard.check(b.id))
+                .withMessageStartingWith("Waiting for the operation");
+        assertThat(finish()).isEmpty();
+        assertThatIOException().isThrownBy(() -> guard.check(b.id)).withMessageContaining("snapshot local");
+        a.startController();
+        await().ignoreException(IOException.class).untilAsserted(() -> guard.check(b.id));
+        assertThat(current().host()).isNotEqualTo(b.id);
+    }
+
+    @Test
+    void aVolumeThatCannotMoveBlocksTheRemovalUnlessItIsExcluded() throws Exception {
+        resources.push(new NodeEvacuation(a.kubernetes, a.reader, a.jobs, a.replacements)::close);
+        site.setLeaving(Set.of(a.id, b.id, c.id));
+        assertThatIOException()
+                .isThrownBy(() -> driver.guards.get(0).check(b.id))
+                .withMessageContaining("Cannot move");
+
+        site.set("excluded", namespace);
+        driver.guards.get(0).check(b.id);
+    }
+
+    @Test
+    void theCallsOfAnUpgradeAndItsRollbackCanBeRepeated() throws Exception {
+        a.startRunner();
+        VolumeSnapshots service = new ApplicationSnapshots(a.reader, a.jobs, a.replacements);
+        assertThat(service.covers(namespace)).isTrue();
+        assertThat(service.covers("default")).isFalse();
+        assertThat(service.take("upgrade", namespace, USER, () -> {})).isEmpty();
+        Files.writeString(rows(original), "migrated");
+        assertThat(service.take("upgrade", namespace, USER, () -> {})).isEmpty();
+        await().until(this::states, List.of(State.PROTECTED)::equals);
+        VolumeSnapshots.Restore planned = service.planRestore(namespace, "upgrade", claim -> true);
+        assertThat(planned.plan().warnings()).anyMatch(text -> text.contains("loses the changes since"));
+        assertThat(planned.targets()).isEqualTo(Map.of(original.volume(), b.id));
+        assertThat(service.restore("rollback", namespace, "upgrade", Map.of(original.volume(), a.id), USER, () -> {}))
+                .as("another host was confirmed")
+                .isPresent();
+        assertThat(service.restore("rollback", namespace, "unknown", planned.targets(), USER, () -> {}))
+                .isPresent();
+        assertThat(service.cancelRestore("rollback", namespace, () -> {})).isFalse();
+
+        assertThat(service.restore("rollback", namespace, "upgrade", planned.targets(), USER, () -> {}))
+                .isEmpty();
+        Source restored = current();
+        assertThat(service.restore("rollback", namespace, "upgrade", planned.targets(), USER, () -> {}))
+                .isEmpty();
+
+        assertThat(current()).isEqualTo(restored);
+        assertThat(rows(restored)).hasContent("first");
+        assertThat(service.cancelRestore("rollback", namespace, () -> {})).isTrue();
+    }
+
+    @Test
+    void anUpgradeAndABackupLearnOfAFailedSnapshot() throws Exception {
+        a.startRunner();
+        powerOff(b);
+
+        assertThat(new ApplicationSnapshots(a.reader, a.jobs, a.replacements)
+                        .take("upgrade", namespace, USER, () -> {}))
+                .isPresent();
+        assertRefused(SnapshotRefusals.FAILED, backupPart()::prepareBackup);
+    }
+
+    @Test
+    void aBackupIsRefusedDuringAMove() throws Exception {
+        start(Job.Type.MOVE, "");
+
+        assertRefused(SnapshotRefusals.BUSY, backupPart()::prepareBackup);
+    }
+
+    @Test
+    void theVolumesOfASiteBackupAreImportedAndRestored() throws Exception {
+        a.startController();
+        Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
+        SnapshotBackupPart part = backupPart();
+        part.prepareBackup();
+        part.write(unpacked, new BackupPart.Archive() {
+            @Override
+            public void copy(String path) {
+                throw new AssertionError("the part has no files to copy");
+            }
+
+            @Override
+            public void add(String path, byte[] bytes) throws IOException {
+                assertThat(part.includes(path)).isTrue();
+                Files.write(unpacked.resolve(path), bytes);
+            }
+        });
+        part.close();
+        part.prepareRestore(unpacked, a.id);
+        powerOff(b);
+        powerOff(c);
+        a.agent.store.use(store -> {
+            store.retain(needed -> {}); // a new host has no chunks
+            return Files.move(unpacked, a.agent.store.restoreDirectory());
+        });
+        a.agent.takeOver();
+
+        backupPart();
+
+        await().until(() -> lastJob().state().type() == Job.Type.RESTORE);
+        awaitSuccess();
+        assertThat(current().host()).isEqualTo(a.id);
+        assertThat(rows(current())).hasContent("first");
+    }
+
+    @Test
+    void deletingTheLastSnapshotNeedsItsOwnConfirmation() throws Exception {
+        snapshot("one");
+        snapshot("two");
+        Approval whileTwoExist = Approval.of(a.snapshots.planDelete(namespace, List.of("one")));
+        assertRefused(Refusal.NOT_FOUND, () -> a.snapshots.planDelete(namespace, List.of("one", "three")));
+        assertRefused(Refusal.NOT_FOUND, () -> a.snapshots.planDelete("default", List.of("one")));
+
+        a.snapshots.delete(namespace, List.of("two"), Approval.ANY, USER);
+
+        assertRefused(Refusal.PLAN_CHANGED, () -> a.snapshots.delete(namespace, List.of("one"), whileTwoExist, USER));
+        assertThat(names()).containsExactly("one");
+    }
+
+    @Test
+    void refusesAManualSnapshotWithoutVolumesOrBeyondTheLimit() throws Exception {
+        Snapshot first = snapshot("1");
+        for (int number = 2; number <= 50; number++) {
+            addSnapshot(first, Integer.toString(number), MANUAL, Duration.ZERO);
+        }
+
+        assertRefused(SnapshotRefusals.FAILED, () -> a.snapshots.take(namespace, USER));
+        assertRefused(Refusal.NOT_FOUND, () -> a.snapshots.take("default", USER));
+    }
+
+    @Test
+    void aFailedSnapshotIsNotRepeatedAtOnce() throws Exception {
+        addSnapshot(snapshot("first"), "old", MANUAL, Duration.ofHours(1));
+        FileTree.delete(rows(original).getParent());
+        AtomicInteger ended = new AtomicInteger();
+        ScheduledSnapshots scheduled = new ScheduledSnapshots(a.catalog, a.jobs, a.snapshotter, ended::incrementAndGet);
+        Schedule schedule = new Schedule(a.reader.cached(), Instant.now());
+        a.jobs.voters().setReady(true);
+        scheduled.startDue(schedule);
+        await().until(() -> ended.get() == 1);
+
+        assertThat(scheduled.startDue(schedule)).isPositive().isLessThan(Duration.ofMinutes(1));
+
+        scheduled.close();
+        assertThat(ended).hasValue(1);
+    }
+}

@@ -1,0 +1,150 @@
+package org.bowline.volumes.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.volumes.TestCluster.A;
+import static org.bowline.volumes.TestCluster.B;
+import static org.bowline.volumes.TestCluster.NOW;
+import static org.bowline.volumes.control.Fixtures.assertRefused;
+import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bowline.volumes.TestCluster;
+import org.bowline.volumes.node.NodeTasks;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.junit.jupiter.api.Test;
+
+/** What hosts return and what users write into Kubernetes objects. */
+class UntrustedInputTest {
+    private final TestCluster cluster = new TestCluster();
+
+    @Test
+    void aHostCanNeitherClaimAnotherVolumesDataNorATimeInTheFuture() throws Exception {
+        Snapshot.Contents contents = cluster.add(SCHEDULED, -5, A).contents();
+        Source other = cluster.addVolume("wiki/data", B, VolumeIndex.Use.BOUND);
+        ClusterVolumes view = cluster.view();
+
+        assertThat(Snapshotter.validate(view, cluster.data, contents, NOW)).isEqualTo(contents.at(NOW));
+        assertRefused(SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, other, contents, NOW));
+        assertRefused(SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, cluster.data, null, NOW));
+        assertRefused(
+                SnapshotRefusals.FAILED,
+                () -> Snapshotter.validate(view, cluster.data, contents.at(Instant.EPOCH), NOW));
+    }
+
+    @Test
+    void aHookNeedsARunningContainerWithAValidId() throws Exception {
+        String id = "a".repeat(64);
+        Pod pod = new PodBuilder(Fixtures.pod("shop", "database"))
+                .withNewStatus()
+                .addNewContainerStatus()
+                .withName("main")
+                .withContainerID("containerd://" + id)
+                .withNewState()
+                .withNewRunning(NOW.toString())
+                .endState()
+                .endContainerStatus()
+                .endStatus()
+                .build();
+        ContainerStatus status = pod.getStatus().getContainerStatuses().get(0);
+        assertThat(Pods.hook(pod)).isEmpty();
+
+        pod.getMetadata().setAnnotations(Map.of("bowline.io/pre-snapshot", "sync"));
+        assertThat(Pods.hook(pod)).contains(new NodeTasks.ContainerHook(id, "sync", ""));
+        status.setContainerID("containerd://--root=/");
+        assertThat(Pods.hook(pod)).isEmpty();
+        status.setContainerID("containerd://" + id);
+        status.getState().setRunning(null);
+        assertThat(Pods.hook(pod)).isEmpty();
+
+        pod.getMetadata()
+                .setAnnotations(Map.of("bowline.io/post-snapshot", "sync", "bowline.io/snapshot-container", "absent"));
+        assertRefused(SnapshotRefusals.FAILED, () -> Pods.hook(pod));
+    }
+
+    @Test
+    void foreignMalformedAndEphemeralVolumesAreIgnored() {
+        List<PersistentVolume> volumes =
+                Stream.generate(() -> Fixtures.volume(cluster.data)).limit(4).toList();
+        volumes.forEach(volume -> volume.getMetadata().setCreationTimestamp(NOW.toString()));
+        volumes.get(0).getMetadata().getAnnotations().clear();
+        volumes.get(1).getSpec().setClaimRef(null);
+        volumes.get(2).getSpec().setNodeAffinity(null);
+        assertThat(PersistentVolumes.index(volumes, List.of(), List.of()).all())
+                .containsExactly(new VolumeIndex.Volume(cluster.data, VolumeIndex.Use.UNUSED, NOW, null));
+
+        PersistentVolumeClaim ephemeral = Fixtures.claim(cluster.data);
+        ephemeral.getMetadata().setOwnerReferences(List.of(Fixtures.owner("Pod")));
+        assertThat(PersistentVolumes.index(volumes, List.of(ephemeral), List.of())
+                        .all())
+                .isEmpty();
+    }
+
+    @Test
+    void aHolderCannotBlockAnUnchangedVolumeByListingItsRootForAnotherClaim() throws Exception {
+        Snapshot honest = cluster.add(SCHEDULED, 5, A, B);
+        Source other = new Source("wiki/data", "pvc-2", B);
+        cluster.snapshots.add(
+                new Snapshot(2, "forged", Snapshot.Trigger.RECOVERED, other, honest.contents(), Map.of(B, 2L), false));
+
+        assertThat(Snapshotter.validate(cluster.view(), cluster.data, honest.contents(), NOW))
+                .isEqualTo(honest.contents());
+    }
+
+    @Test
+    void aSnapshotThatArrivesLateKeepsItsTime() throws Exception {
+        Snapshot.Contents contents = cluster.add(SCHEDULED, 90, A).contents();
+
+        assertThat(Snapshotter.validate(cluster.view(), cluster.data, contents, NOW))
+                .isEqualTo(contents);
+    }
+
+    @Test
+    void aHookRunsInTheNamedContainer() throws Exception {
+        PodBuilder pod = new PodBuilder(Fixtures.pod("shop", "database"));
+        for (String name : List.of("a", "b")) {
+            pod.editSpec().addNewContainer().withName(name).endContainer().endSpec();
+            pod.editOrNewStatus()
+                    .addNewContainerStatus()
+                    .withName(name)
+                    .withContainerID("containerd://" + name.repeat(64))
+                    .withNewState()
+                    .withNewRunning(NOW.toString())
+                    .endState()
+                    .endContainerStatus()
+                    .endStatus();
+        }
+        pod.editMetadata()
+                .addToAnnotations("bowline.io/post-snapshot", "resume")
+                .addToAnnotations("bowline.io/snapshot-container", "b")
+                .endMetadata();
+
+        assertThat(Pods.hook(pod.build())).contains(new NodeTasks.ContainerHook("b".repeat(64), "", "resume"));
+    }
+
+    @Test
+    void aPendingClaimDoesNotReplaceAVolume() {
+        PersistentVolume volume = Fixtures.volume(cluster.data);
+        volume.getMetadata().setCreationTimestamp(NOW.toString());
+        PersistentVolumeClaim pending = Fixtures.claim(cluster.data)
+                .edit()
+                .withNewStatus()
+                .withPhase("Pending")
+                .endStatus()
+                .build();
+        pending.getSpec().setVolumeName(null);
+
+        VolumeIndex index = PersistentVolumes.index(List.of(volume), List.of(pending), List.of());
+
+        assertThat(index.all()).extracting(VolumeIndex.Volume::use).containsExactly(VolumeIndex.Use.UNUSED);
+    }
+}

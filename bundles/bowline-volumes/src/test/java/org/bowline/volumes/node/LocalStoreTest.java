@@ -1,0 +1,101 @@
+package org.bowline.volumes.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.volumes.TestCluster.NOW;
+import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.content.store.PrivateChunkStores;
+import org.bowline.volumes.TestSite;
+import org.bowline.volumes.state.HolderReport;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotSettings;
+import org.bowline.volumes.tree.TreeWriter;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalStoreTest {
+    @AutoClose
+    TestSite site;
+
+    private TestSite.Agent host;
+    private Path verified;
+    private Digest listed;
+    private Digest unlisted;
+
+    @BeforeEach
+    void storeTwoChunks(@TempDir Path directory) throws IOException {
+        site = new TestSite(directory, "leader", "host");
+        host = site.agents.get(1);
+        host.replicator.close();
+        host.store.close();
+        Path chunks = host.host.data().resolve("snapshots");
+        verified = chunks.resolve("verified");
+        try (ChunkStore store = new PrivateChunkStores().open(chunks, () -> Long.MAX_VALUE)) {
+            listed = new TreeWriter(store).finish();
+            unlisted = store.put(new byte[] {1});
+        }
+        Snapshot.Contents contents = new Snapshot.Contents(listed, NOW, 0, 0);
+        host.catalog.edit(edit ->
+                edit.add("name", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
+        site.agents.get(0).replicator.close();
+        leaderReports(host.catalog.serial());
+    }
+
+    private void leaderReports(long serial) {
+        site.agents
+                .get(0)
+                .catalog
+                .publish(new HolderReport(host.group.view().id(), 0, serial, List.of(), 0, 0, false, ""));
+    }
+
+    /** Starts the store, and returns the chunks that its first maintenance keeps. */
+    private List<Digest> kept() throws IOException {
+        LocalStore store = new LocalStore(
+                new PrivateChunkStores(), host.host, host.group, site.settings, new SnapshotSettings(), host.catalog);
+        try {
+            await().until(() -> Files.exists(verified));
+            return Stream.of(listed, unlisted).filter(store.open()::has).toList();
+        } finally {
+            store.close();
+        }
+    }
+
+    @Test
+    void collectsOnlyTheChunksThatNoAssignedSnapshotNeeds() throws Exception {
+        assertThat(kept()).containsExactly(listed);
+    }
+
+    @Test
+    void collectsNothingWhileTheLeaderKnowsNewerSnapshots() throws Exception {
+        leaderReports(host.catalog.serial() + 1);
+
+        assertThat(kept()).containsExactly(listed, unlisted);
+    }
+
+    @Test
+    void collectsNothingWithoutALeader() throws Exception {
+        host.group.loseLeader(Optional.of(Duration.ofSeconds(1)));
+
+        assertThat(kept()).containsExactly(listed, unlisted);
+    }
+
+    @Test
+    void collectsNothingDuringASiteRestore() throws Exception {
+        Files.createDirectory(host.store.restoreDirectory());
+
+        assertThat(kept()).containsExactly(listed, unlisted);
+    }
+}
