@@ -248,7 +248,7 @@ function ChangeDialog({ page, change, onClose }: { page: Page; change: Change; o
 }
 
 const HELP = {
-  doc: 'snapshots',
+  doc: 'volumes',
   about:
     'Each volume is stored on one node. Bowline takes snapshots of it on a schedule and copies them to other nodes. ' +
     'This is not synchronous replication. A restore creates a new volume, and keeps the old one.',
