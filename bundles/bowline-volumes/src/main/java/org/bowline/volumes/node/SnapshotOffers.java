@@ -179,6 +179,7 @@ public final class SnapshotOffers implements ProtocolHandler {
         Snapshot.Contents contents =
                 offered.time().isAfter(now) ? offered.contents().at(now) : offered.contents();
         String name = OfferRules.unusedName(offered, index);
-        edit.add(name, Snapshot.Trigger.RECOVERED, offered.source(), contents, List.of(holder));
+        // A forged origin could give an application the passwords of another.
+        edit.add(name, Snapshot.Trigger.RECOVERED, offered.source(), contents.withOrigin(null), List.of(holder));
     }
 }

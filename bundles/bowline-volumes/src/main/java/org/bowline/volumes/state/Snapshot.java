@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.volumes.api.Origin;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The snapshot of one volume. The snapshots that were taken together in a namespace share a name.
@@ -81,20 +84,38 @@ public record Snapshot(
     /**
      * @param time when the pods were paused
      * @param bytes the total size of the files
+     * @param origin null unless an application is known to have written the data
      */
-    public record Contents(Digest root, Instant time, long bytes, long pauseMillis) {
+    public record Contents(
+            Digest root,
+            Instant time,
+            long bytes,
+            long pauseMillis,
+            @Nullable Origin origin) {
         public Contents {
             Objects.requireNonNull(root, "root");
             Objects.requireNonNull(time, "time");
         }
 
+        public Contents(Digest root, Instant time, long bytes, long pauseMillis) {
+            this(root, time, bytes, pauseMillis, null);
+        }
+
         public Contents at(Instant other) {
-            return new Contents(root, other, bytes, pauseMillis);
+            return new Contents(root, other, bytes, pauseMillis, origin);
+        }
+
+        public Contents withOrigin(@Nullable Origin other) {
+            return new Contents(root, time, bytes, pauseMillis, other);
         }
     }
 
     public boolean isRecovered() {
         return trigger == Trigger.RECOVERED;
+    }
+
+    public Optional<Origin> origin() {
+        return Optional.ofNullable(contents.origin());
     }
 
     public Digest root() {
