@@ -5,15 +5,26 @@ import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot.Source;
 
 /**
- * A request to give claims new volumes, by a restore or a move.
+ * A request to give claims new volumes, by a restore, a move or a reset.
  *
- * @param volumes selects among the bound volumes of the namespace
+ * @param volumes selects among the current volumes of the namespace, and the snapshots of claims that have none
  * @param snapshot the name of the snapshot to restore; empty for the newest available one
  * @param node the name of the host for the new volumes; empty to choose one
+ * @param newClaim the name of the claim to create for a restored snapshot; empty to restore it into its own claim
  */
-public record Replacement(Job.Type type, String namespace, Predicate<Source> volumes, String snapshot, String node) {
+public record Replacement(
+        Job.Type type, String namespace, Predicate<Source> volumes, String snapshot, String node, String newClaim) {
+    public Replacement(Job.Type type, String namespace, Predicate<Source> volumes, String snapshot, String node) {
+        this(type, namespace, volumes, snapshot, node, "");
+    }
+
     /** @param target a namespace, or {@code namespace/claim} */
     public static Replacement of(Job.Type type, String target, String snapshot, String node) {
         return new Replacement(type, target.replaceFirst("/.*", ""), volume -> volume.matches(target), snapshot, node);
+    }
+
+    /** Returns a copy with the given {@link #newClaim}. */
+    public Replacement as(String claimName) {
+        return new Replacement(type, namespace, volumes, snapshot, node, claimName);
     }
 }
