@@ -1,21 +1,17 @@
 package org.bowline.volumes;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
-import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
@@ -39,8 +35,7 @@ import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
-import org.bowline.volumes.tree.Compression;
-import org.bowline.volumes.tree.TreeWalk;
+import org.bowline.volumes.tree.ChunkFiles;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -58,7 +53,7 @@ import org.slf4j.LoggerFactory;
 @Component(immediate = true)
 public final class SnapshotBackupPart implements BackupPart {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotBackupPart.class);
-    private static final String INDEX = "snapshots.json";
+    private static final String INDEX = BackupVolumes.INDEX;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
     private final Group group;
@@ -107,7 +102,7 @@ public final class SnapshotBackupPart implements BackupPart {
 
     @Override
     public boolean includes(String path) {
-        return path.equals(INDEX) || path.matches("\\d+\\.chunks");
+        return path.equals(INDEX) || ChunkFiles.isChunkFile(path);
     }
 
     private List<Source> volumes() throws IOException {
@@ -202,25 +197,7 @@ public final class SnapshotBackupPart implements BackupPart {
 
     private static List<Snapshot> writeChunks(ChunkStore store, List<Snapshot> all, Archive archive)
             throws IOException {
-        ByteBuffer file = ByteBuffer.allocate((int) SMALL_FILE);
-        AtomicInteger number = new AtomicInteger();
-        TreeWalk walk = new TreeWalk(store, digests -> {
-            for (Digest digest : digests) {
-                byte[] chunk = store.read(digest)
-                        .orElseThrow(() -> new IOException("a snapshot is being repaired; try again"));
-                if (file.remaining() < Integer.BYTES + chunk.length) {
-                    archive.add(number.getAndIncrement() + ".chunks", Arrays.copyOf(file.array(), file.position()));
-                    file.clear();
-                }
-                file.putInt(chunk.length).put(chunk);
-            }
-        });
-        for (Snapshot snapshot : all) {
-            if (!walk.walk(snapshot.root())) {
-                throw new IOException("a snapshot is being repaired; try again");
-            }
-        }
-        archive.add(number + ".chunks", Arrays.copyOf(file.array(), file.position()));
+        ChunkFiles.write(store, all.stream().map(Snapshot::root).toList(), archive);
         return all;
     }
 
@@ -278,13 +255,8 @@ public final class SnapshotBackupPart implements BackupPart {
     }
 
     private static boolean importChunks(ChunkStore store, Path file) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
-        while (in.available() > 0) {
-            int length = in.readInt();
-            if (length <= 0 || length > Math.min(in.available(), Compression.MAX_CHUNK)) {
-                throw new IOException(file + " is damaged");
-            }
-            store.put(in.readNBytes(length));
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            ChunkFiles.read(in, store::put);
         }
         store.flush();
         return Files.deleteIfExists(file);

@@ -19,8 +19,7 @@ import org.bowline.volumes.tree.Block;
 import org.bowline.volumes.tree.Compression;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
-import org.bowline.volumes.tree.MalformedTreeException;
-import org.bowline.volumes.tree.TreeReader;
+import org.bowline.volumes.tree.ValidatingReader;
 
 /**
  * Writes an untrusted tree to disk. Each entry is created exclusively, in a directory that the same run has created, so
@@ -32,7 +31,7 @@ public final class Extractor {
     private static final long MAX_RESERVE = 2L << 30; // bytes
 
     private final ChunkStore store;
-    private final TreeReader tree;
+    private final ValidatingReader tree;
     private final String data;
     private final String links;
     private final FileStore disk;
@@ -41,7 +40,7 @@ public final class Extractor {
 
     private Extractor(ChunkStore store, Digest root, Path directory) throws IOException {
         this.store = store;
-        tree = new TreeReader(store, root);
+        tree = new ValidatingReader(store::read, root);
         data = Libc.raw(directory.resolve("data"));
         links = Libc.raw(Files.createDirectory(directory.resolve("links")));
         disk = Files.getFileStore(directory);
@@ -63,15 +62,10 @@ public final class Extractor {
     }
 
     private void run() throws IOException {
-        MalformedTreeException.check(
-                tree.compareTo("") == 0 && tree.entry().status().type() == FileStatus.DIRECTORY,
-                "its root is not a directory");
-        for (int count = 0; tree.hasEntry(); tree.advance(), count++) {
+        for (; tree.hasEntry(); tree.advance()) {
             FileEntry entry = tree.entry();
-            MalformedTreeException.check(count < FileEntry.MAX_COUNT, "it has too many files");
-            MalformedTreeException.check(entry.status().isSupported(), "it contains a device or a socket");
-            if (count > 0) {
-                enterParent(entry.path());
+            while (!parents.isEmpty() && !parents.getFirst().path().equals(entry.parent())) {
+                setAttributes(parents.pop()); // last, because new files would change its time and inherit its ACL
             }
             checkSpace();
             create(entry);
@@ -79,17 +73,6 @@ public final class Extractor {
         while (!parents.isEmpty()) {
             setAttributes(parents.pop());
         }
-    }
-
-    private void enterParent(String path) throws IOException {
-        int split = path.lastIndexOf(FileEntry.SEPARATOR);
-        String name = path.substring(split + 1);
-        MalformedTreeException.check(split >= 0 && !name.contains("/") && !"..".startsWith(name), "a name is invalid");
-        while (!parents.isEmpty() && !parents.getFirst().path().equals(path.substring(0, split))) {
-            setAttributes(parents.pop()); // last, because new files would change its time and inherit its ACL
-        }
-        MalformedTreeException.check(
-                !parents.isEmpty() && parents.size() <= FileEntry.MAX_DEPTH, "a file has no valid parent directory");
     }
 
     private String path(FileEntry entry) {
@@ -122,15 +105,9 @@ public final class Extractor {
     private void write(FileEntry entry) throws IOException {
         try (OpenFile created = OpenFile.open(path(entry), Libc.O_CREAT | Libc.O_EXCL);
                 RandomAccessFile file = new RandomAccessFile(created.path(), "rw")) {
-            long previous = -1;
             for (Block block = tree.nextBlock(); block != null; block = tree.nextBlock()) {
-                MalformedTreeException.check(
-                        block.index() > previous
-                                && block.index() <= entry.status().size() / Block.SIZE,
-                        "a block is out of place");
-                previous = block.index();
                 checkSpace();
-                byte[] bytes = Compression.load(store, block.chunk(), false);
+                byte[] bytes = Compression.load(store::read, block.chunk(), false);
                 boolean sparse = entry.status().sparse();
                 for (int at = 0, length; at < bytes.length; at += length) {
                     length = Math.min(sparse ? PAGE : Block.SIZE, bytes.length - at);

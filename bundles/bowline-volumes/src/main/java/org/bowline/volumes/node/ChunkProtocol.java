@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
@@ -59,27 +60,41 @@ final class ChunkProtocol {
                     watcher.check();
                     List<Digest> missing =
                             chunks.stream().filter(one -> !store.has(one)).toList();
-                    ByteBuffer request = ByteBuffer.allocate(Integer.BYTES + missing.size() * HASH)
-                            .putInt(missing.size());
-                    missing.forEach(one -> request.put(HexFormat.of().parseHex(one.hex())));
-                    channel.output().write(request.array()); // an empty request keeps the channel open
-                    channel.output().flush();
+                    request(channel, missing); // an empty request keeps the channel open
                     for (Digest expected : missing) {
                         watcher.check();
-                        receive(channel, store, expected);
+                        Optional<byte[]> chunk = receive(channel, expected);
+                        if (chunk.isPresent()) {
+                            store.put(chunk.get());
+                        }
                     }
                 })
                 .walk(root);
     }
 
-    private static void receive(Channel channel, ChunkStore store, Digest expected) throws IOException {
+    /** Returns one verified chunk, or empty if the peer does not have it. */
+    static Optional<byte[]> fetchOne(Channel channel, Digest digest) throws IOException {
+        request(channel, List.of(digest));
+        return receive(channel, digest);
+    }
+
+    private static void request(Channel channel, List<Digest> chunks) throws IOException {
+        ByteBuffer request =
+                ByteBuffer.allocate(Integer.BYTES + chunks.size() * HASH).putInt(chunks.size());
+        chunks.forEach(one -> request.put(HexFormat.of().parseHex(one.hex())));
+        channel.output().write(request.array());
+        channel.output().flush();
+    }
+
+    private static Optional<byte[]> receive(Channel channel, Digest expected) throws IOException {
         byte[] chunk = read(channel, Compression.MAX_CHUNK, 1);
-        if (chunk.length > 0) {
-            if (!Sha256.hex(chunk).equals(expected.hex())) {
-                throw new IOException("the peer sent a wrong chunk");
-            }
-            store.put(chunk);
+        if (chunk.length == 0) {
+            return Optional.empty();
         }
+        if (!Sha256.hex(chunk).equals(expected.hex())) {
+            throw new IOException("the peer sent a wrong chunk");
+        }
+        return Optional.of(chunk);
     }
 
     private static byte[] read(Channel channel, int maxCount, int unit) throws IOException {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.bowline.volumes.state.HolderReport;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotSettings;
+import org.bowline.volumes.tree.ChunkFiles;
 import org.bowline.volumes.tree.MalformedTreeException;
 import org.bowline.volumes.tree.TreeWalk;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,7 @@ public final class LocalStore {
     private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-store", this::maintain);
     private volatile @Nullable Opened opened;
     private volatile long quota;
+    private volatile @Nullable Instant verified;
     private boolean closed; // guarded by this
     private @Nullable Collected collected; // confined to the loop
 
@@ -144,7 +147,7 @@ public final class LocalStore {
 
     /** Returns the directory that a site restore unpacks into. Nothing is collected while it exists. */
     public Path restoreDirectory() {
-        return directory.resolveSibling("snapshots-backup");
+        return directory.resolveSibling(ChunkFiles.DIRECTORY);
     }
 
     /** Returns the store, for reading single chunks. */
@@ -274,5 +277,12 @@ public final class LocalStore {
             store.verify();
             Files.write(marker, new byte[0]);
         }
+        verified = Files.getLastModifiedTime(marker).toInstant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Returns when all chunks were last verified, or null if that is not known. Does not block. */
+    @Nullable
+    Instant verified() {
+        return verified;
     }
 }

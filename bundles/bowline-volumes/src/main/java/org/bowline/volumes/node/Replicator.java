@@ -187,7 +187,8 @@ public final class Replicator implements ProtocolHandler {
                 rounded(space.used()),
                 rounded(space.free()),
                 space.used() > 9 * space.free(),
-                problem);
+                problem,
+                local.verified());
         if (!report.equals(published)) {
             catalog.publish(report);
             published = report;
@@ -342,15 +343,19 @@ public final class Replicator implements ProtocolHandler {
 
     /**
      * Serves a node, which first sends its serial number. Every host knows all roots, but the other hashes can only be
-     * learned from a root's chunk. So a node can read only the snapshots that are assigned to it.
+     * learned from a root's chunk. So a node can read only the snapshots that are assigned to it. A voter can read all
+     * of them, because it could assign any to itself.
      */
     @Override
     public void handle(Channel channel) throws IOException {
         awaitSerial(Json.read(Frames.receive(channel, 32, INTERVAL), Long.class));
-        if (!catalog.mayHold(channel.peer())) {
+        boolean voter = group.view().voters().contains(channel.peer());
+        if (!voter && !catalog.mayHold(channel.peer())) {
             throw new IOException(channel.peer() + " is not a node of the cluster");
         }
-        Set<Digest> roots = catalog.index().rootsAssignedTo(channel.peer());
+        Set<Digest> roots = voter
+                ? catalog.index().all().stream().map(Snapshot::root).collect(Collectors.toSet())
+                : catalog.index().rootsAssignedTo(channel.peer());
         ChunkProtocol.serve(channel, local.open(), roots);
     }
 }

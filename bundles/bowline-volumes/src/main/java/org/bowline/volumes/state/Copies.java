@@ -1,7 +1,11 @@
 package org.bowline.volumes.state;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.bowline.api.identity.HostId;
 
 /**
@@ -34,6 +38,22 @@ public record Copies(Map<HostId, HolderReport> reports) {
     /** Returns whether a reachable host has the whole snapshot. */
     public boolean isAvailable(Snapshot snapshot) {
         return !of(snapshot).isEmpty();
+    }
+
+    /**
+     * Returns when the least recently verified of a snapshot's reachable copies was verified, or empty if one never
+     * was. The time can precede the snapshot, whose newer chunks were hashed when they were stored.
+     */
+    public Optional<Instant> verified(Snapshot snapshot) {
+        List<Instant> times = new ArrayList<>();
+        for (HostId host : of(snapshot)) {
+            HolderReport report = reports.get(host);
+            if (report == null || report.verified() == null) {
+                return Optional.empty();
+            }
+            times.add(report.verified());
+        }
+        return times.stream().min(Comparator.naturalOrder());
     }
 
     /** Returns whether each holder has its copy, has reported a problem, or is unreachable. */

@@ -1,8 +1,10 @@
 package org.bowline.volumes.state;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.bowline.api.DisplayName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a host publishes about its copies. It has completed all of its assignments with serial numbers from {@code from}
@@ -11,6 +13,7 @@ import org.bowline.api.DisplayName;
  * @param group the id of the group that the serial numbers belong to
  * @param full whether nine tenths of the space for snapshots are used
  * @param problem why the last copy failed; empty if none did
+ * @param verified when the host last checked the hashes of all of its chunks; null if it never has
  */
 public record HolderReport(
         String group,
@@ -20,7 +23,8 @@ public record HolderReport(
         long usedBytes,
         long freeBytes,
         boolean full,
-        String problem) {
+        String problem,
+        @Nullable Instant verified) {
     static final String KEY = "snapshots";
     private static final int MAX_MISSING = 30; // keeps the report within Presence.MAX_VALUE
 
@@ -31,6 +35,19 @@ public record HolderReport(
             missing = missing.subList(0, MAX_MISSING);
         }
         problem = problem.isEmpty() ? "" : DisplayName.sanitise(problem, 140);
+    }
+
+    /** Creates the report of a host that has not verified its chunks. */
+    public HolderReport(
+            String group,
+            long from,
+            long to,
+            List<Long> missing,
+            long usedBytes,
+            long freeBytes,
+            boolean full,
+            String problem) {
+        this(group, from, to, missing, usedBytes, freeBytes, full, problem, null);
     }
 
     boolean hasCompleted(long serial) {

@@ -31,8 +31,8 @@ public final class Compression {
      *
      * @param root whether a root is expected. A tree that embedded another root would expose that volume's data
      */
-    public static byte[] load(ChunkStore store, Digest chunk, boolean root) throws IOException {
-        byte[] frame = store.read(chunk).orElseThrow(() -> new IOException("a chunk of the snapshot is missing"));
+    public static byte[] load(ChunkSource source, Digest chunk, boolean root) throws IOException {
+        byte[] frame = source.read(chunk).orElseThrow(() -> new IOException("a chunk of the snapshot is missing"));
         MalformedTreeException.check(isRoot(frame) == root, "it refers to another snapshot");
         return decode(frame);
     }

@@ -33,6 +33,16 @@ public record FileEntry(String path, FileStatus status, String target, Map<Strin
         return 100 + name.length() + value.length();
     }
 
+    /** Returns the last name in the path. */
+    public String name() {
+        return path.substring(path.lastIndexOf(SEPARATOR) + 1);
+    }
+
+    /** Returns the path of the directory that contains this entry. The root is its own parent. */
+    public String parent() {
+        return path.substring(0, Math.max(0, path.lastIndexOf(SEPARATOR)));
+    }
+
     void write(ByteBuffer out) {
         write(out, path);
         out.putInt(status.mode()).putInt(status.user()).putInt(status.group());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class TreeReader {
     private record Position(int level, Iterator<byte[]> children) {}
 
-    private final ChunkStore store;
+    private final ChunkSource source;
     private final Deque<Position> path = new ArrayDeque<>();
     private ByteBuffer records = ByteBuffer.allocate(0);
     private Iterator<byte[]> chunks = Collections.emptyIterator();
@@ -25,7 +25,11 @@ public final class TreeReader {
 
     /** Starts at the first entry. */
     public TreeReader(ChunkStore store, Digest root) throws IOException {
-        this.store = store;
+        this(store::read, root);
+    }
+
+    TreeReader(ChunkSource source, Digest root) throws IOException {
+        this.source = source;
         load(root, TreePage.ROOT);
         advance();
     }
@@ -92,7 +96,7 @@ public final class TreeReader {
     }
 
     private void load(Digest chunk, int level) throws IOException {
-        TreePage page = TreePage.parse(Compression.load(store, chunk, level == TreePage.ROOT), level);
+        TreePage page = TreePage.parse(Compression.load(source, chunk, level == TreePage.ROOT), level);
         references += page.children().size();
         MalformedTreeException.check(references <= TreePage.MAX_REFERENCES, "it has too many chunks");
         if (page.level() == 0) {

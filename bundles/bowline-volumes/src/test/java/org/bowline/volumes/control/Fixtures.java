@@ -24,12 +24,12 @@ import org.bowline.api.RefusedException;
 import org.bowline.volumes.state.Snapshot.Source;
 
 /** Kubernetes objects and assertions that several tests use. */
-final class Fixtures {
+public final class Fixtures {
     private static final Map<String, Quantity> SIZE = Map.of("storage", new Quantity("1Gi"));
 
     private Fixtures() {}
 
-    static void assertRefused(RefusalType expected, ThrowingCallable call) {
+    public static void assertRefused(RefusalType expected, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         RefusedException.class,

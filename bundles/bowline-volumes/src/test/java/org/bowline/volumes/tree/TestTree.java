@@ -1,0 +1,44 @@
+package org.bowline.volumes.tree;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
+
+/** Builds trees without a volume. Add entries in the order of their paths. */
+public final class TestTree {
+    private final ChunkStore store;
+    private final TreeWriter out;
+
+    public TestTree(ChunkStore store) throws IOException {
+        this.store = store;
+        out = new TreeWriter(store);
+        directory("");
+    }
+
+    public TestTree directory(String path) throws IOException {
+        return entry(path, FileStatus.DIRECTORY, 0);
+    }
+
+    public TestTree file(String path, String text) throws IOException {
+        return entry(path, FileStatus.REGULAR, text.length()).block(0, text);
+    }
+
+    /** @param path starts with a slash, and has one byte per character */
+    public TestTree entry(String path, int type, long size) throws IOException {
+        FileStatus status = new FileStatus(type | 0640, 70, 70, size, 0, 0, 0, false, false);
+        out.add(new FileEntry(path.replace('/', FileEntry.SEPARATOR), status, "", Map.of()));
+        return this;
+    }
+
+    public TestTree block(long index, String text) throws IOException {
+        byte[] data = text.getBytes(StandardCharsets.US_ASCII);
+        out.add(new Block(index, Compression.store(store, data, data.length), new byte[0]));
+        return this;
+    }
+
+    public Digest finish() throws IOException {
+        return out.finish();
+    }
+}
