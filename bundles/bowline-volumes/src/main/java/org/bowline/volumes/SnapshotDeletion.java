@@ -45,8 +45,25 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
             } else if (remaining.stream().allMatch(Snapshot::isRecovered)) {
                 plan.warning("Only recovered snapshots of " + claim + " remain, which are never restored automatically")
                         .basedOn("recovered " + claim);
+            } else {
+                warnOfVolumesWithoutSnapshots(plan, claim, deleted, remaining);
             }
         }
         return new SnapshotDeletion(deleted, plan.build());
+    }
+
+    /** The snapshots of a claim's other volumes may contain entirely different data. */
+    private static void warnOfVolumesWithoutSnapshots(
+            Plan.Builder plan, String claim, List<Snapshot> deleted, List<Snapshot> remaining) {
+        Set<String> volumes = deleted.stream()
+                .map(Snapshot::source)
+                .filter(source -> source.claim().equals(claim))
+                .map(Snapshot.Source::volume)
+                .collect(Collectors.toCollection(TreeSet::new));
+        remaining.forEach(snapshot -> volumes.remove(snapshot.source().volume()));
+        for (String volume : volumes) {
+            plan.warning("No reachable snapshot of the volume " + volume + " of " + claim + " remains")
+                    .basedOn(volume);
+        }
     }
 }

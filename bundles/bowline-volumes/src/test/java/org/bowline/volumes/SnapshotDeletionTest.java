@@ -30,6 +30,14 @@ class SnapshotDeletionTest {
     }
 
     @Test
+    void aSnapshotOfAnotherVolumeDoesNotCountAsRemaining() throws RefusedException {
+        cluster.add(new Snapshot.Source("shop/data", "pvc-erased", A), MANUAL, 1, A);
+        cluster.add(MANUAL, 0, A);
+
+        assertThat(plan().warnings()).singleElement().asString().contains("pvc-erased");
+    }
+
+    @Test
     void aRecoveredSnapshotDoesNotCountAsRemaining() throws RefusedException {
         cluster.add(Snapshot.Trigger.RECOVERED, 2, B);
         cluster.add(MANUAL, 1, A);

@@ -4,12 +4,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.state.Snapshot;
-import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotRetention;
 
 /**
@@ -20,24 +19,20 @@ import org.bowline.volumes.state.SnapshotRetention;
 record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
     /** Returns the holders of each snapshot, oldest first. A snapshot without holders is deleted. */
     Map<Snapshot, Set<HostId>> place() {
-        Set<String> volumes = cluster.volumes().all().stream()
-                .map(volume -> volume.source().volume())
-                .collect(Collectors.toSet());
+
         Map<Snapshot, Set<HostId>> holders = new TreeMap<>(Comparator.comparingLong(Snapshot::number));
         Set<Snapshot> essential = new HashSet<>();
         for (String claim : cluster.snapshots().claims()) {
             List<Snapshot> snapshots = cluster.snapshots().ofClaim(claim).stream()
                     .filter(snapshot -> !snapshot.isRecovered())
                     .toList();
-            SnapshotRetention retention = new SnapshotRetention(snapshots, volumes, cluster.copies());
+            SnapshotRetention retention = new SnapshotRetention(snapshots, cluster.copies());
             Set<Snapshot> kept = retention.kept(cluster.policy());
             essential.addAll(retention.essential());
-            Snapshot newest = snapshots.stream()
-                    .filter(snapshot -> snapshot.trigger() != Trigger.RELEASED)
-                    .findFirst()
-                    .orElse(null);
+
             for (Snapshot snapshot : snapshots) {
-                boolean replenish = snapshot.equals(newest) || isReleasedAndLacksCopies(snapshot, essential);
+                boolean replenish =
+                        cluster.snapshots().newest(snapshot.source()).equals(Optional.of(snapshot));
                 holders.put(snapshot, kept.contains(snapshot) ? holders(snapshot, replenish) : Set.of());
             }
         }
@@ -58,13 +53,6 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
                 return;
             }
         }
-    }
-
-    /** No later snapshot follows a volume's last one, which may have been taken while the other nodes were down. */
-    private boolean isReleasedAndLacksCopies(Snapshot snapshot, Set<Snapshot> essential) {
-        boolean tooFewHolders = essential.contains(snapshot)
-                && snapshot.holders().size() <= cluster.policy().copies();
-        return snapshot.trigger() == Trigger.RELEASED && (!snapshot.copied() || tooFewHolders);
     }
 
     /** @param replenish whether to make up for lost or missing copies even if no holder leaves the cluster */

@@ -3,65 +3,94 @@ package org.bowline.volumes.state;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.bowline.volumes.state.Snapshot.Trigger;
 
 /**
- * Decides which snapshots of one claim are kept. The rules count snapshots and never compare with the current time, so
- * neither a long outage nor a wrong clock deletes them all.
+ * Decides which snapshots of one claim are kept. The rules apply to each of its volumes, so that a new volume cannot
+ * displace the data that it replaced. The volumes share only the claim's last hours and days, so an earlier volume is
+ * eventually left with its last snapshot.
+ *
+ * <p>The rules never compare with the current time, so neither a long outage nor a wrong clock deletes all snapshots.
  *
  * @param snapshots newest first
- * @param volumes the names of the volumes that still exist
  */
-public record SnapshotRetention(List<Snapshot> snapshots, Set<String> volumes, Copies copies) {
+public record SnapshotRetention(List<Snapshot> snapshots, Copies copies) {
     private static final int KEEP_NEWEST = 4;
     private static final int KEEP_UPGRADES = 10;
 
-    /** Returns the snapshots that are kept even if a disk is full. */
+    /** Returns the snapshots that are kept even if a disk is full, or their volume has been erased. */
     public Set<Snapshot> essential() {
         Set<Snapshot> kept = new HashSet<>();
-        Predicate<Snapshot> inUse = one -> one.trigger() != Trigger.RELEASED;
-        keep(kept, 1, one -> true);
-        keep(kept, 1, inUse);
-        keep(kept, 1, inUse.and(one -> !copies.of(one).isEmpty()));
-        keep(kept, 1, inUse.and(one -> !copies.elsewhere(one).isEmpty()));
-        keep(kept, 1, inUse.and(Snapshot::copied)); // its holder may be unreachable, or checking it again
-        keep(kept, KEEP_UPGRADES, one -> one.trigger() == Trigger.BEFORE_UPGRADE);
-        keep(kept, snapshots.size(), one -> one.trigger() == Trigger.MANUAL);
-        keep(
-                kept,
-                snapshots.size(),
-                inUse.negate().and(one -> volumes.contains(one.source().volume())));
+        for (List<Snapshot> ofVolume : byVolume()) {
+            kept.add(ofVolume.get(0));
+            kept.addAll(newest(ofVolume, 1, copies::isAvailable));
+            kept.addAll(newest(ofVolume, 1, one -> !copies.elsewhere(one).isEmpty()));
+            kept.addAll(newest(ofVolume, 1, Snapshot::copied)); // its holder may be unreachable, or checking it again
+        }
+        kept.addAll(newest(snapshots, KEEP_UPGRADES, one -> one.trigger() == Trigger.BEFORE_UPGRADE));
+        kept.addAll(newest(snapshots, snapshots.size(), one -> one.trigger() == Trigger.MANUAL));
         return kept;
     }
 
     /** Returns all snapshots that are kept. */
     public Set<Snapshot> kept(Policy policy) {
         Set<Snapshot> kept = essential();
-        keep(kept, KEEP_NEWEST, one -> true);
-        kept.addAll(newestPer(ChronoUnit.HOURS, policy.keepHourly()));
-        kept.addAll(newestPer(ChronoUnit.DAYS, policy.keepDaily()));
+        kept.addAll(newest(snapshots, KEEP_NEWEST, one -> true));
+        kept.addAll(newest(snapshots, KEEP_NEWEST, SnapshotRetention::isScheduled));
+        Periods hours = last(policy.keepHourly(), ChronoUnit.HOURS);
+        Periods days = last(policy.keepDaily(), ChronoUnit.DAYS);
+        for (List<Snapshot> ofVolume : byVolume()) {
+            kept.addAll(newest(ofVolume, KEEP_NEWEST, one -> isScheduled(one) && days.contain(one)));
+            kept.addAll(hours.select(ofVolume));
+            kept.addAll(days.select(ofVolume));
+        }
         return kept;
     }
 
-    /** Returns the newest snapshot of each of the last hours or days that have one. */
-    private Collection<Snapshot> newestPer(ChronoUnit unit, int periods) {
-        Map<Instant, Snapshot> newest = new HashMap<>();
-        for (Snapshot snapshot : snapshots) {
-            if (snapshot.trigger() != Trigger.RELEASED && newest.size() < periods) {
-                newest.putIfAbsent(snapshot.time().truncatedTo(unit), snapshot);
-            }
+    private record Periods(ChronoUnit unit, Set<Instant> starts) {
+        boolean contain(Snapshot snapshot) {
+            return starts.contains(snapshot.time().truncatedTo(unit));
         }
-        return newest.values();
+
+        /** Returns the newest scheduled snapshot of each period, or else its newest one. */
+        Collection<Snapshot> select(List<Snapshot> newestFirst) {
+            return newestFirst.stream()
+                    .filter(this::contain)
+                    .collect(Collectors.toMap(
+                            one -> one.time().truncatedTo(unit),
+                            one -> one,
+                            (newer, older) -> isScheduled(older) && !isScheduled(newer) ? older : newer))
+                    .values();
+        }
     }
 
-    /** Adds up to the given number of the newest matching snapshots. */
-    private void keep(Set<Snapshot> kept, int count, Predicate<Snapshot> filter) {
-        snapshots.stream().filter(filter).limit(count).forEach(kept::add);
+    /** Returns the last hours or days in which the claim was in use and had a snapshot. */
+    private Periods last(int count, ChronoUnit unit) {
+        Set<Instant> starts = snapshots.stream()
+                .filter(one -> one.trigger() != Trigger.RELEASED)
+                .map(one -> one.time().truncatedTo(unit))
+                .distinct()
+                .limit(count)
+                .collect(Collectors.toSet());
+        return new Periods(unit, starts);
+    }
+
+    private Collection<List<Snapshot>> byVolume() {
+        return snapshots.stream()
+                .collect(Collectors.groupingBy(one -> one.source().volume()))
+                .values();
+    }
+
+    private static boolean isScheduled(Snapshot snapshot) {
+        return snapshot.trigger() == Trigger.SCHEDULED;
+    }
+
+    private static List<Snapshot> newest(List<Snapshot> newestFirst, int count, Predicate<Snapshot> filter) {
+        return newestFirst.stream().filter(filter).limit(count).toList();
     }
 }

@@ -26,6 +26,12 @@ class CopyPlacementTest {
         return new CopyPlacement(cluster.view(), cluster.full).place();
     }
 
+    private Set<Snapshot> kept() {
+        Map<Snapshot, Set<HostId>> placed = place();
+        placed.values().removeIf(Set::isEmpty);
+        return placed.keySet();
+    }
+
     private void addTenDays(HostId... holders) {
         for (int minutes = 10 * 24 * 60; minutes > 0; minutes -= 15) {
             cluster.add(SCHEDULED, minutes, holders);
@@ -38,9 +44,7 @@ class CopyPlacementTest {
         Snapshot upgrade = cluster.add(BEFORE_UPGRADE, 80_000, A, B, C);
         addTenDays(A, B, C);
 
-        Map<Snapshot, Set<HostId>> kept = place();
-        kept.values().removeIf(Set::isEmpty);
-        assertThat(kept.keySet())
+        assertThat(kept())
                 .contains(manual, upgrade)
                 .containsAll(cluster.snapshots.subList(0, 4))
                 .hasSize(2 + 3 + 24 + 5);
@@ -111,14 +115,59 @@ class CopyPlacementTest {
     }
 
     @Test
-    void keepsTheLastStateOfAVolumeUntilTheVolumeIsDeleted() {
+    void keepsTheLastStateOfAVolumeAfterTheVolumeIsDeleted() {
         Source old = cluster.addVolume("shop/data", B, VolumeIndex.Use.UNUSED);
         Snapshot last = cluster.add(old, RELEASED, 90_000, B, C);
         addTenDays(A, B, C);
         assertThat(place().get(last)).containsOnly(A, B, C);
 
         cluster.volumes.remove(1);
-        assertThat(place().get(last)).isEmpty();
+        assertThat(place().get(last)).containsOnly(A, B, C);
+    }
+
+    @Test
+    void anEmptyVolumeDoesNotExpireTheSnapshotsOfTheErasedOneThatItReplaced() {
+        Source erased = new Source("shop/data", "erased", A);
+        Snapshot older = cluster.add(erased, SCHEDULED, 9, A, B, C);
+        Snapshot last = cluster.add(erased, SCHEDULED, 8, A, B, C);
+        for (int minutes = 7; minutes > 0; minutes--) {
+            cluster.add(SCHEDULED, minutes, A, B, C);
+        }
+        assertThat(kept()).contains(older, last);
+
+        cluster.snapshots.remove(older);
+        cluster.full.addAll(List.of(A, B, C));
+        assertThat(place().get(last)).containsOnly(A, B, C);
+    }
+
+    @Test
+    void snapshotsForBackupsDoNotDisplaceScheduledOnes() {
+        Snapshot hourly = cluster.add(SCHEDULED, 100, A, B, C);
+        cluster.add(Snapshot.Trigger.TRANSFER, 90, A, B, C);
+        for (int minutes = 10; minutes > 0; minutes--) {
+            cluster.add(minutes > 6 ? SCHEDULED : Snapshot.Trigger.TRANSFER, minutes, A, B, C);
+        }
+
+        assertThat(kept())
+                .contains(hourly)
+                .filteredOn(one -> one.trigger() == SCHEDULED)
+                .hasSize(5);
+    }
+
+    @Test
+    void eachOfManyEarlierVolumesIsEventuallyLeftWithItsLastSnapshot() {
+        for (int day = 40; day > 20; day--) {
+            Source moved = cluster.addVolume("shop/data", A, VolumeIndex.Use.REPLACED);
+            for (int hour = 23; hour >= 0; hour--) {
+                cluster.add(moved, hour > 0 ? SCHEDULED : RELEASED, (day * 24L + hour) * 60, A, B, C);
+            }
+        }
+        addTenDays(A, B, C);
+
+        assertThat(kept())
+                .filteredOn(one -> !one.source().equals(cluster.data))
+                .hasSize(20)
+                .allMatch(one -> one.trigger() == RELEASED);
     }
 
     @Test

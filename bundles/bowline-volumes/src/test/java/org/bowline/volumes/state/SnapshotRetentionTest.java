@@ -12,13 +12,14 @@ import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 import java.util.Set;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.control.ClusterVolumes;
+import org.bowline.volumes.control.VolumeIndex.Use;
 import org.junit.jupiter.api.Test;
 
 class SnapshotRetentionTest {
     private final TestCluster cluster = new TestCluster();
 
     private Set<Snapshot> essential() {
-        return new SnapshotRetention(cluster.snapshots, Set.of(), cluster.view().copies()).essential();
+        return new SnapshotRetention(cluster.snapshots, cluster.view().copies()).essential();
     }
 
     @Test
@@ -28,7 +29,7 @@ class SnapshotRetentionTest {
         Snapshot onceCopied = cluster.add(SCHEDULED, 4, A, C);
         Snapshot reachable = cluster.add(SCHEDULED, 3, A);
         Snapshot unreachable = cluster.add(SCHEDULED, 2, C);
-        Snapshot released = cluster.add(RELEASED, 1, A, B);
+        Snapshot released = cluster.add(cluster.addVolume("shop/data", A, Use.REPLACED), RELEASED, 1, A, B);
         cluster.lost.add(C);
 
         assertThat(essential()).containsOnly(reachableElsewhere, onceCopied, reachable, unreachable, released);
@@ -55,7 +56,7 @@ class SnapshotRetentionTest {
         }
         ClusterVolumes view = cluster.view();
 
-        assertThat(new SnapshotRetention(cluster.snapshots, Set.of(), view.copies()).kept(view.policy()))
+        assertThat(new SnapshotRetention(cluster.snapshots, view.copies()).kept(view.policy()))
                 .contains(hourly);
     }
 }
