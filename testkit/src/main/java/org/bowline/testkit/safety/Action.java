@@ -1,0 +1,39 @@
+package org.bowline.testkit.safety;
+
+/** A fault, or an operation that touches data. Its effect lasts until {@link SafetyTarget#repair}. */
+public enum Action {
+    POWER_CUT_ONE,
+    POWER_CUT_TWO,
+    /** All hosts lose their power, and start again at once. */
+    POWER_CUT_ALL,
+    /** One host is cut off from the network, and its pods keep running. */
+    PARTITION,
+    KILL_AGENT,
+    FULL_DISK,
+    CORRUPT_CHUNKS,
+    SNAPSHOT,
+    /** Restores any snapshot that is listed with a copy. */
+    RESTORE,
+    MOVE,
+    /** Gives the claim an empty volume. */
+    RESET,
+    /** Erases the replaced volumes that have a snapshot, and lets the retention rules run. */
+    ERASE_REPLACED,
+    UPGRADE,
+    /** Returns to the revision and the data from before the last upgrade. */
+    ROLLBACK,
+    /** Uninstalls the application, and keeps its volume. */
+    UNINSTALL,
+    REMOVE_NODE,
+    RENAME_HOST,
+    /** All hosts but one lose their power, and that one takes over the group. */
+    TAKEOVER,
+    /** Like {@link #TAKEOVER}, and Kubernetes continues on the remaining host. */
+    QUORUM_RECOVERY,
+    /** Restores an etcd snapshot from an earlier time at which the site had settled. */
+    ETCD_RESTORE,
+    HOT_UPDATE,
+    DELETE_CLUSTER,
+    /** Backs up the site, destroys all hosts, and restores the backup on a new one. */
+    SITE_RESTORE
+}

@@ -1,0 +1,53 @@
+package org.bowline.testkit.safety;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.bowline.api.operation.Operation;
+
+/**
+ * A site of three hosts that runs one database. An {@link IOException} means that the site has refused or did not
+ * respond, and the call may be repeated. Only {@link #write} is called concurrently.
+ */
+public interface SafetyTarget {
+    /**
+     * Injects a fault, or starts an operation without waiting for its end.
+     *
+     * @param history must be given every plan that loses data, before the plan is executed
+     */
+    void perform(Action action, RandomGenerator random, DataHistory history) throws IOException;
+
+    /**
+     * Ends all faults, and does what an operator would do to get three nodes and the application back. Never confirms a
+     * loss of data. Throws until nothing is left to do.
+     */
+    void repair() throws IOException;
+
+    /** Takes the snapshots of etcd and of the volume that later actions can restore. The site has settled. */
+    void checkpoint() throws IOException;
+
+    /** Inserts a row. If this throws, the row may or may not be stored. */
+    void write(long row) throws IOException;
+
+    /** Returns all rows of the database. */
+    Set<Long> read() throws IOException;
+
+    /** Returns the recent operations, or none if no agent is running. */
+    List<Operation> operations() throws IOException;
+
+    /** Returns whether the site reports that the application works. */
+    boolean reportsHealthy() throws IOException;
+
+    /** Returns the names of the reachable hosts on which the database is running. */
+    List<String> writers() throws IOException;
+
+    /** Returns the names of the hosts that have a frozen pod. */
+    List<String> frozen() throws IOException;
+
+    /** Returns the ids of the volumes that have a listed snapshot. */
+    Set<String> snapshottedVolumes() throws IOException;
+
+    /** Reads the copies that the site lists, and throws if one is incomplete. */
+    void readCopies() throws IOException;
+}

@@ -1,0 +1,33 @@
+package org.bowline.testkit.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ActionScheduleTest {
+    @Test
+    void aScheduleCanBeRepeatedFromItsSeedOrItsText() {
+        ActionSchedule schedule = ActionSchedule.random(7, 14);
+
+        assertThat(schedule.rounds().stream().flatMap(List::stream)).hasSize(14);
+        assertThat(ActionSchedule.expand("6-8x14")).hasSize(3).containsOnlyOnce(schedule);
+        assertThat(ActionSchedule.expand(schedule.toString())).containsExactly(schedule);
+    }
+
+    @Test
+    void thePairsAreComplete() {
+        Stream<List<Action>> rounds = ActionSchedule.expand("pairs").flatMap(schedule -> schedule.rounds().stream());
+
+        assertThat(rounds.filter(round -> round.size() == 2).distinct())
+                .hasSize(Action.values().length * Action.values().length);
+    }
+
+    @Test
+    void theFirstTenSeedsUseEveryAction() {
+        Stream<List<Action>> rounds = ActionSchedule.expand("1-10x15").flatMap(schedule -> schedule.rounds().stream());
+
+        assertThat(rounds.flatMap(List::stream)).contains(Action.values());
+    }
+}
