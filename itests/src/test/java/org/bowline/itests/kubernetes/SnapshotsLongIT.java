@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SnapshotsLongIT extends ApplicationScenario {
     private static final String CLAIM = GuestbookDatabase.CLAIM;
     private static final String FILES = "files/first";
-    private static final String FROZEN =
+    static final String FROZEN =
             "grep -rqsxE 'FROZEN|frozen 1' --include=freezer.state --include=cgroup.events /sys/fs/cgroup/freezer /sys/fs/cgroup/kubepods";
 
     /** Each of pgbench's transactions adds the same amount to all four tables. The last sum reads through the index. */

@@ -1,0 +1,348 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.itests.kubernetes.SiteOperator.APPLICATION;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.bowline.api.operation.Operation;
+import org.bowline.base.json.Json;
+import org.bowline.itests.Agent;
+import org.bowline.itests.ClusterCalls;
+import org.bowline.itests.ExternalProgram;
+import org.bowline.itests.Site;
+import org.bowline.itests.release.Releases;
+import org.bowline.itests.release.Rollouts;
+import org.bowline.testkit.safety.Action;
+import org.bowline.testkit.safety.Choices;
+import org.bowline.testkit.safety.DataHistory;
+import org.bowline.testkit.safety.SafetyTarget;
+
+/** The example application on packaged agents. Its PostgreSQL is written through the virtual IP and the web server. */
+final class GuestbookTarget implements SafetyTarget {
+    private static final String VOLUMES = "/volumes/guestbook";
+    private static final String CLAIM = GuestbookDatabase.CLAIM;
+    private static final String CLAIM_NAME = CLAIM.split("/")[1];
+    private static final List<String> FEATURES =
+            List.of("bowline-driver-kubernetes", "bowline-applications", "bowline-volumes");
+
+    private final KubernetesSite site;
+    private final Releases releases;
+    private final HostFaults hosts;
+    private final SiteOperator operator;
+    private final HttpClient client = HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .version(HttpClient.Version.HTTP_1_1)
+            .build();
+    private final Set<String> etcdSnapshots = new HashSet<>();
+    private final Path key;
+    private Agent alone; // has already waited for the others in this round
+    private int serial = 1; // makes names, values and versions unique
+
+    GuestbookTarget(KubernetesSite site, Releases releases) throws IOException {
+        this.site = site;
+        this.releases = releases;
+        hosts = new HostFaults(site);
+        operator = new SiteOperator(site, hosts);
+        key = site.lab().directory().resolve("site.key");
+        ExternalProgram.run("age-keygen", "-o", key.toString());
+        operator.shell(operator.leader(), "site:config-set bowline.backup -y publicKeys=$(age-keygen -y " + key + ")");
+        operator.shell(operator.leader(), "site:config-set bowline.snapshots -y intervalMinutes=1");
+    }
+
+    @Override
+    public void perform(Action action, RandomGenerator random, DataHistory history) throws IOException {
+        Choices choices = new Choices(random, history);
+        switch (action) {
+            case POWER_CUT_ONE -> hosts.powerOff(choices.pick(hosts.poweredOn(), Agent::name));
+            case POWER_CUT_TWO -> hosts.powerOffExcept(List.of(choices.pick(hosts.poweredOn(), Agent::name)));
+            case POWER_CUT_ALL -> {
+                hosts.powerOffExcept(List.of());
+                hosts.startAll();
+            }
+            case PARTITION -> hosts.isolate(choices.pick(hosts.connected(), Agent::name));
+            case KILL_AGENT -> site.killAgent(choices.pick(hosts.responding(), Agent::name));
+            case FULL_DISK -> hosts.fillDisk(choices.pick(hosts.fillable(), Agent::name));
+            case CORRUPT_CHUNKS -> hosts.corruptChunks(choices.pick(hosts.poweredOn(), Agent::name));
+            case SNAPSHOT -> operator.rest().post(VOLUMES + "/snapshots", Map.of());
+            case RESTORE -> {
+                String name = choices.pick(availableSnapshots().stream()
+                        .map(row -> row.path("name").asText())
+                        .toList());
+                confirmLoss(VOLUMES + "/restore", Map.of("snapshot", name), history);
+            }
+            case MOVE -> operator.confirm("POST", VOLUMES + "/move", Map.of());
+            case RESET -> reset(history);
+            case ERASE_REPLACED -> eraseReplaced();
+            case UPGRADE -> upgrade();
+            case ROLLBACK -> rollBack(history);
+            case UNINSTALL -> operator.confirm("POST", APPLICATION + "/uninstall", Map.of());
+            case REMOVE_NODE -> removeNode(choices);
+            case RENAME_HOST ->
+                SiteOperator.accepted(choices.pick(hosts.responding(), Agent::name)
+                        .rest()
+                        .change("/config/bowline.host", "*", Map.of("values", Map.of("name", "gate-" + ++serial))));
+            case TAKEOVER -> continueAlone(choices, "/leader/takeover", Map.of());
+            case QUORUM_RECOVERY -> continueAlone(choices, "/kubernetes/recover", Map.of("confirm", "edge"));
+            case ETCD_RESTORE -> restoreEtcd(choices);
+            case HOT_UPDATE -> update();
+            case DELETE_CLUSTER -> {
+                operator.prefer(operator.leader());
+                operator.confirm("DELETE", "/cluster", Map.of());
+            }
+            case SITE_RESTORE -> restoreSite(history);
+        }
+    }
+
+    private void confirmLoss(String path, Object body, DataHistory history) throws IOException {
+        String volume = currentVolume();
+        operator.confirm("POST", path, body, plan -> history.confirm(plan, volume));
+    }
+
+    private void reset(DataHistory history) throws IOException {
+        String volume = currentVolume();
+        operator.confirm("POST", VOLUMES + "/reset", Map.of("claim", CLAIM_NAME), plan -> history.confirmReset(volume));
+    }
+
+    private String currentVolume() throws IOException {
+        return operator.rest().get("/volumes").at("/items/0/volume").asText();
+    }
+
+    private void eraseReplaced() throws IOException {
+        for (JsonNode volume : operator.rest().get("/volumes").path("items")) {
+            if (volume.path("state").asText().equals("replaced") && volume.hasNonNull("newest")) {
+                operator.confirm(
+                        "DELETE", VOLUMES + "/volumes/" + volume.path("volume").asText(), Map.of("confirm", CLAIM));
+            }
+        }
+    }
+
+    private JsonNode upgrade() throws IOException {
+        return operator.confirm(
+                "POST",
+                APPLICATION + "/upgrade",
+                Map.of("source", "guestbook", "values", "title: Book " + ++serial, "timeoutSeconds", 120));
+    }
+
+    private void rollBack(DataHistory history) throws IOException {
+        Map<String, ?> request = Map.of("withData", true, "timeoutSeconds", 120);
+        try {
+            confirmLoss(APPLICATION + "/rollback", request, history);
+        } catch (IOException e) {
+            if (hosts.responding().size() < SiteOperator.NODES || !hosts.haveSpace()) {
+                throw e;
+            }
+            history.log("  upgrading first, because of " + e.getMessage());
+            operator.await(upgrade().path("operation"));
+            confirmLoss(APPLICATION + "/rollback", request, history);
+        }
+    }
+
+    private void removeNode(Choices choices) throws IOException {
+        Agent leader = operator.leader();
+        List<JsonNode> others = leader.rest()
+                .get("/hosts")
+                .path("items")
+                .valueStream()
+                .filter(row -> !row.path("self").asBoolean())
+                .toList();
+        operator.prefer(leader);
+        JsonNode node = choices.pick(others, row -> row.path("name").asText());
+        operator.confirm("DELETE", "/cluster/nodes/" + node.path("id").asText(), Map.of());
+    }
+
+    private void continueAlone(Choices choices, String path, Object body) throws IOException {
+        Agent survivor = choices.pick(hosts.responding(), Agent::name);
+        if (hosts.poweredOn().size() > 1 || survivor != alone) {
+            hosts.powerOffExcept(List.of(survivor));
+            alone = survivor;
+            Site.await(
+                    "the other hosts count as lost", Duration.ofSeconds(90), () -> SiteOperator.allows(survivor, path));
+        }
+        operator.confirm("POST", path, body);
+        operator.prefer(survivor);
+    }
+
+    private void restoreEtcd(Choices choices) throws IOException {
+        Agent leader = operator.leader();
+        List<String> names = leader.rest().get("/kubernetes/snapshots").findValuesAsText("name");
+        String snapshot =
+                choices.pick(names.stream().filter(etcdSnapshots::contains).toList());
+        operator.confirm("POST", "/kubernetes/recover", Map.of("snapshot", snapshot, "confirm", "edge"));
+        operator.prefer(leader);
+    }
+
+    private void update() throws IOException {
+        Rollouts rollouts = new Rollouts(operator.leader(), Site.TIMEOUT);
+        serial++;
+        rollouts.start(rollouts.upload(releases.next(FEATURES, "0.1." + serial, serial)));
+    }
+
+    private void restoreSite(DataHistory history) throws IOException {
+        Path backup = site.lab().directory().resolve("site.age");
+        Files.deleteIfExists(backup);
+        Instant start = Instant.now();
+        operator.shell(operator.leader(), "site:backup -o " + backup);
+        history.confirmSiteRestore(start);
+        try {
+            hosts.destroyAll();
+            Agent fresh = hosts.addHost();
+            operator.prefer(fresh);
+            operator.shell(fresh, "site:restore -y %s --key %s".formatted(backup, key));
+            KubernetesScenario.eventually(
+                    () -> assertThat(ClusterCalls.current(fresh).path("nodes")).hasSize(1));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The backup cannot be restored: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void repair() throws IOException {
+        alone = null;
+        operator.repair();
+    }
+
+    @Override
+    public void checkpoint() throws IOException {
+        for (Agent host : hosts.all()) {
+            etcdSnapshots.add(host.rest()
+                    .post("/kubernetes/snapshots", Map.of())
+                    .path("name")
+                    .asText());
+        }
+        if (availableSnapshots().isEmpty()) {
+            operator.await(
+                    operator.rest().post(VOLUMES + "/snapshots", Map.of()).path("operation"));
+        }
+    }
+
+    @Override
+    public void write(long row) throws IOException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + site.virtualIp() + ":8080/cgi-bin/entries"))
+                .timeout(Duration.ofSeconds(10))
+                .POST(HttpRequest.BodyPublishers.ofString(Long.toString(row)))
+                .build();
+        try { // the request's own timeout does not cover a power cut during the response
+            int status = client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                    .orTimeout(15, TimeUnit.SECONDS)
+                    .join()
+                    .statusCode();
+            if (status != 200) {
+                throw new IOException("HTTP status " + status);
+            }
+        } catch (CompletionException e) {
+            throw new IOException(e.getCause());
+        }
+    }
+
+    @Override
+    public Set<Long> read() throws IOException {
+        String rows = operator.shell(
+                operator.leader(),
+                "kubectl exec -n guestbook deployment/guestbook-web -- psql -XAtc 'SELECT message FROM entries'");
+        return rows.lines().map(Long::valueOf).collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<Operation> operations() throws IOException {
+        if (hosts.responding().isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                Json.MAPPER.treeToValue(operator.rest().get("/operations").required("items"), Operation[].class));
+    }
+
+    @Override
+    public boolean reportsHealthy() throws IOException {
+        for (Agent host : hosts.responding()) {
+            JsonNode status = host.rest()
+                    .send("GET", APPLICATION, HttpRequest.BodyPublishers.noBody())
+                    .body();
+            if (status.path("health").asText().equals("healthy")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public List<String> writers() throws IOException {
+        List<String> writers = new ArrayList<>();
+        for (Agent host : hosts.connected()) { // each server has one checkpointer
+            site.on(host, "ps -e -o args=")
+                    .lines()
+                    .filter(line -> line.startsWith("postgres: checkpointer"))
+                    .forEach(line -> writers.add(host.name()));
+        }
+        return writers;
+    }
+
+    @Override
+    public List<String> frozen() throws IOException {
+        List<String> frozen = new ArrayList<>();
+        for (Agent host : hosts.poweredOn()) {
+            if (!site.on(host, "if " + SnapshotsLongIT.FROZEN + "; then echo frozen; fi")
+                    .isEmpty()) {
+                frozen.add(host.name());
+            }
+        }
+        return frozen;
+    }
+
+    @Override
+    public Set<String> snapshottedVolumes() throws IOException {
+        return Set.copyOf(operator.rest().get("/volumes/snapshots").findValuesAsText("volume"));
+    }
+
+    private List<JsonNode> availableSnapshots() throws IOException {
+        return operator.rest()
+                .get("/volumes/snapshots")
+                .path("items")
+                .valueStream()
+                .filter(row -> !row.path("copies").isEmpty())
+                .toList();
+    }
+
+    @Override
+    public void readCopies() throws IOException {
+        for (Agent host : hosts.all()) {
+            JsonNode name = SiteOperator.self(host).path("name");
+            for (JsonNode snapshot : availableSnapshots()) {
+                if (snapshot.path("copies").valueStream().anyMatch(name::equals)) {
+                    readCopy(
+                            host,
+                            "/snapshot-files/" + CLAIM + "/"
+                                    + snapshot.path("name").asText());
+                }
+            }
+        }
+    }
+
+    /** Listing the root reads the whole tree, but none of the files' data. */
+    private static void readCopy(Agent holder, String path) throws IOException {
+        if (holder.rest().get(path).findValuesAsText("name").contains("postgresql")) {
+            try (InputStream file = holder.rest().open(path + "/content?path=postgresql/global/pg_control")) {
+                assertThat(file.readAllBytes()).hasSize(8192);
+            }
+        }
+    }
+}
