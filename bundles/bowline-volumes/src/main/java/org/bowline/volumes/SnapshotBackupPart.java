@@ -23,7 +23,7 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.node.LocalStore;
 import org.bowline.volumes.node.Replicator;

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -88,7 +89,7 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
                 throw refused;
             }
             return new VolumeList(
-                    kubernetes.volumes().stream()
+                    reader.recorded().all().stream()
                             .map(volume -> unknown(volume, e))
                             .sorted(Comparator.comparing(VolumeStatus::claim))
                             .toList(),
@@ -122,17 +123,18 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
         return List.copyOf(all);
     }
 
-    private static VolumeStatus unknown(KubernetesAccess.Volume volume, IOException cause) {
+    private VolumeStatus unknown(VolumeIndex.Volume volume, IOException cause) {
         String fix =
                 cause instanceof RefusedException refused ? refused.reason().fix() : "Check the Cluster page.";
         Reason problem = new Reason(
-                "The protection of the volume " + volume.claim() + " is unknown. " + SnapshotRefusals.detail(cause),
+                "The protection of the volume " + volume.source().claim() + " is unknown. "
+                        + SnapshotRefusals.detail(cause),
                 fix);
         return new VolumeStatus(
-                volume.claim(),
-                volume.name(),
-                volume.hostName(),
-                volume.bytes(),
+                volume.source().claim(),
+                volume.source().volume(),
+                group.view().name(volume.source().host()),
+                Objects.requireNonNullElse(volume.bytes(), 0L),
                 State.UNKNOWN,
                 Optional.empty(),
                 Optional.of(problem),

@@ -60,13 +60,13 @@ public final class TestCluster {
 
     public Source addVolume(String claim, HostId host, Use use) {
         Source source = new Source(claim, "pvc-" + (volumes.size() + 1), host);
-        volumes.add(new Volume(source, use, Instant.EPOCH, 100L));
+        volumes.add(new Volume(source, use, Instant.EPOCH, 100L, 1 << 30, VolumeIndex.Fault.NONE));
         return source;
     }
 
     /** Makes the first volume so new that its size is unknown. */
     public void createdSecondsAgo(long seconds) {
-        volumes.set(0, new Volume(data, Use.BOUND, NOW.minusSeconds(seconds), null));
+        volumes.set(0, new Volume(data, Use.BOUND, NOW.minusSeconds(seconds), null, 1 << 30, VolumeIndex.Fault.NONE));
     }
 
     /** Adds the newest snapshot of the first volume. */

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -23,9 +22,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
-import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot.Source;
@@ -44,24 +43,63 @@ import org.jspecify.annotations.Nullable;
  * @param hostGone whether to delete the pods without waiting for their kubelet
  * @param attempt checked before each write
  */
-record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, boolean hostGone, StepAttempt attempt) {
+record ClaimSwitch(
+        KubernetesClient api,
+        ClusterState cache,
+        ClaimBinder binder,
+        Job.Item item,
+        boolean hostGone,
+        StepAttempt attempt) {
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
     private static final String FINALIZER = "bowline.io/restore";
     private static final String BINDING_ANNOTATIONS = "(pv|volume|volume\\.beta|kubectl)\\.kubernetes\\.io/.*";
 
-    /** Checks that a claim can be replaced, and records what is needed to create it again. */
-    static Job.Item prepare(KubernetesClient api, VolumePlanner.Transfer transfer) throws IOException {
-        Source from = transfer.from();
-        PersistentVolumeClaim claim = readClaim(api, from)
-                .filter(found -> from.volume().equals(found.getSpec().getVolumeName()) && !found.isMarkedForDeletion())
-                .orElseThrow(() -> new RefusedException(
-                        SnapshotRefusals.BUSY, "The claim " + from.claim() + " is being deleted or replaced"));
-        if (!claim.getFinalizers().stream().allMatch(PROTECTION::equals)) {
-            throw failure(from, "has a finalizer that could prevent its replacement. Remove it first");
+    /**
+     * Checks that a claim can be replaced, and records what is needed to create it again.
+     *
+     * @param from the claim's current volume; null if it has none
+     * @param name the claim, as {@code namespace/name}; it need not exist
+     * @param host the host of the new volume
+     */
+    static Job.Item prepare(KubernetesClient api, @Nullable Source from, String name, HostId host, long snapshot)
+            throws IOException {
+        Source to = new Source(name, "pvc-" + UUID.randomUUID(), host);
+        PersistentVolumeClaim claim = ClaimBinder.readClaim(api, name).orElse(null);
+        if (claim == null || PersistentVolumes.volumeName(claim).isEmpty()) {
+            return new Job.Item(from, to, snapshot, null);
         }
-        Source to = new Source(from.claim(), "pvc-" + UUID.randomUUID(), transfer.to());
-        Map<?, ?> manifest = api.getKubernetesSerialization().convertValue(template(claim), Map.class);
-        return new Job.Item(from, to, transfer.snapshot(), claim.getMetadata().getUid(), manifest);
+        if (claim.isMarkedForDeletion()) {
+            throw new RefusedException(SnapshotRefusals.BUSY, "The claim " + name + " is being deleted or replaced");
+        }
+        if (from == null || !isLocal(api, claim, from)) {
+            throw failure(to, "is bound to another volume");
+        }
+        if (!claim.getFinalizers().stream().allMatch(PROTECTION::equals)) {
+            throw failure(to, "has a finalizer that could prevent its replacement. Remove it first");
+        }
+        return new Job.Item(from, to, snapshot, manifest(api, claim));
+    }
+
+    /** After an etcd restore, the claim may be bound to one of its earlier volumes. */
+    private static boolean isLocal(KubernetesClient api, PersistentVolumeClaim claim, Source current)
+            throws IOException {
+        String named = PersistentVolumes.volumeName(claim);
+        return named.equals(current.volume())
+                || read(api.persistentVolumes().withName(named))
+                        .flatMap(PersistentVolumes::origin)
+                        .filter(origin -> origin.source().claim().equals(current.claim())
+                                && origin.generation() != PersistentVolumes.EPHEMERAL)
+                        .isPresent();
+    }
+
+    /** Returns the {@link Job.Item#manifest} that creates a claim like the given one. */
+    static Map<?, ?> manifest(KubernetesClient api, PersistentVolumeClaim claim) {
+        return api.getKubernetesSerialization().convertValue(template(claim), Map.class);
+    }
+
+    /** Returns whether a job has begun to replace the claim. */
+    static boolean isBlocked(PersistentVolumeClaim claim) {
+        return claim.hasFinalizer(FINALIZER);
     }
 
     private static PersistentVolumeClaim template(PersistentVolumeClaim claim) {
@@ -77,26 +115,46 @@ record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, bool
                 .build();
         return new PersistentVolumeClaimBuilder()
                 .withMetadata(metadata)
-                .withSpec(claim.getSpec())
+                .withNewSpecLike(claim.getSpec())
+                .withVolumeName(null)
+                .endSpec()
                 .build();
     }
 
     /** Blocks the claim and deletes its pods. Returns whether no pod uses the volume any more. */
     boolean stopPods() throws IOException {
-        return release(
-                readClaim(api, item.from()).filter(this::isOld).orElseThrow(() -> failure(item.from(), "was deleted")));
+        ClaimBinder.Binding binding = binder.read(item.to().claim()).orElse(null);
+        String named = binding == null ? "" : PersistentVolumes.volumeName(binding.claim());
+        Source from = item.from();
+        if (from == null || item.manifest() == null) {
+            if (!named.isEmpty()) {
+                throw failure(item.to(), "was created during the operation");
+            }
+            return true;
+        }
+        if (binding == null || named.isEmpty() || isDeletedByUser(binding.claim())) {
+            throw failure(from, "was deleted");
+        }
+        if (!named.equals(from.volume()) && binding.outdatedVolume().isEmpty()) {
+            throw failure(from, "was bound to another volume");
+        }
+        return release(binding.claim());
+    }
+
+    private static boolean isDeletedByUser(PersistentVolumeClaim claim) {
+        return claim.isMarkedForDeletion() && !isBlocked(claim);
     }
 
     private boolean release(PersistentVolumeClaim old) throws IOException {
         if (!old.isMarkedForDeletion()) {
-            old.addFinalizer(FINALIZER); // keeps the name taken, so that nothing can create an empty volume for it
+            old.addFinalizer(FINALIZER); // keeps the name taken, so that no pod can start
             boolean blocked = write(() -> api.resource(old).update()) && delete(old, null);
             if (!blocked) {
                 return false;
             }
         }
         for (Pod pod : Pods.mounting(
-                cache.pods().in(item.from().namespace()), Set.of(item.from().claim()))) {
+                cache.pods().in(item.to().namespace()), Set.of(item.to().claim()))) {
             boolean scheduled = pod.getSpec().getNodeName() != null;
             if (scheduled && hostGone) {
                 delete(pod, 0L);
@@ -107,80 +165,65 @@ record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, bool
         return old.isMarkedForDeletion() && !old.hasFinalizer(PROTECTION);
     }
 
-    /** Binds the claim to the new volume, or again to the old one. Returns whether it is bound. */
-    boolean bind(Source volume) throws IOException {
-        PersistentVolumeClaim claim = readClaim(api, volume).orElse(null);
-        if (claim == null) {
-            createClaim(volume);
+    /** Binds the claim to its recorded volume, whatever state it is in. Returns whether nothing remains to be done. */
+    boolean bind() throws IOException {
+        ClaimBinder.Binding binding = binder.read(item.to().claim()).orElse(null);
+        if (item.manifest() == null) {
+            return true; // the controller binds a claim that someone else has created
+        }
+        if (binding == null) {
+            createClaim();
             return false;
         }
-        if (isOld(claim)) {
-            if (volume.equals(item.from()) && !claim.isMarkedForDeletion()) {
-                return removeFinalizer(claim);
-            }
-            if (release(claim) && reserve(volume)) { // first, because a StatefulSet creates the claim again at once
+        PersistentVolumeClaim claim = binding.claim();
+        if (isDeletedByUser(claim)) {
+            throw failure(item.to(), "was deleted");
+        }
+        if (claim.isMarkedForDeletion() || binding.need() == BindingRules.Need.REBIND) {
+            if (release(claim) && claim.getFinalizers().size() == 1) {
                 removeFinalizer(claim);
             }
             return false;
         }
-        if (!PersistentVolumes.isBound(claim)) {
+        if (isBlocked(claim)) {
+            removeFinalizer(claim);
             return false;
         }
-        if (!volume.volume().equals(claim.getSpec().getVolumeName())) {
-            throw failure(volume, "was bound to another volume");
+        if (!binding.hasRecordedVolume()) {
+            return true;
+        }
+        if (binding.need() == BindingRules.Need.IGNORE) {
+            throw failure(item.to(), "was bound to another volume");
+        }
+        attempt.check();
+        binder.bind(binding);
+        if (!PersistentVolumes.isBound(claim)) {
+            return false;
         }
         wakeStatefulSets(claim);
         return true;
     }
 
-    private boolean isOld(PersistentVolumeClaim claim) {
-        return item.claimUid().equals(claim.getMetadata().getUid());
-    }
-
-    private boolean removeFinalizer(PersistentVolumeClaim claim) throws IOException {
+    private void removeFinalizer(PersistentVolumeClaim claim) throws IOException {
         claim.removeFinalizer(FINALIZER);
-        return write(() -> api.resource(claim).update());
+        write(() -> api.resource(claim).update());
     }
 
-    /** Reserves a volume for the next claim with the same name. Returns whether it is reserved. */
-    private boolean reserve(Source volume) throws IOException {
-        if (isReserved(volume)) {
-            return true;
-        }
-        PersistentVolume old = readVolume(item.from())
-                .orElseThrow(() ->
-                        new IOException("The PersistentVolume " + item.from().volume() + " does not exist"));
-        if (volume.equals(item.from())) {
-            return write(() -> api.resource(ClaimRefs.reserved(old)).update());
-        }
-        return write(
-                () -> api.resource(PersistentVolumes.successor(old, volume)).create());
-    }
-
-    private boolean isReserved(Source volume) throws IOException {
-        return readVolume(volume)
-                .map(found -> found.getSpec().getClaimRef())
-                .filter(claim -> claim.getUid() == null)
-                .isPresent();
-    }
-
-    private void createClaim(Source volume) throws IOException {
-        boolean namespaceActive = read(api.namespaces().withName(volume.namespace()))
+    private void createClaim() throws IOException {
+        boolean namespaceActive = read(api.namespaces().withName(item.to().namespace()))
                 .filter(namespace -> !namespace.isMarkedForDeletion())
                 .isPresent();
-        if (namespaceActive && isReserved(volume)) {
-            PersistentVolumeClaim claim =
-                    api.getKubernetesSerialization().convertValue(item.manifest(), PersistentVolumeClaim.class);
-            claim.getSpec().setVolumeName(volume.volume());
-            write(() -> api.resource(claim).create());
-        } else if (readClaim(api, volume).isEmpty()) { // otherwise, a StatefulSet has just used the reservation
-            throw failure(volume, "was deleted");
+        if (!namespaceActive) {
+            throw failure(item.to(), "was deleted");
         }
+        PersistentVolumeClaim claim =
+                api.getKubernetesSerialization().convertValue(item.manifest(), PersistentVolumeClaim.class);
+        write(() -> api.resource(claim).create());
     }
 
     /** A StatefulSet that could not create its pod would otherwise retry only after an exponential backoff. */
     private void wakeStatefulSets(PersistentVolumeClaim claim) throws IOException {
-        String namespace = item.from().namespace();
+        String namespace = item.to().namespace();
         StatefulSet annotated = new StatefulSetBuilder()
                 .withNewMetadata()
                 .addToAnnotations(FINALIZER, claim.getMetadata().getUid())
@@ -223,14 +266,6 @@ record ClaimSwitch(KubernetesClient api, ClusterState cache, Job.Item item, bool
             }
             throw e;
         }
-    }
-
-    private Optional<PersistentVolume> readVolume(Source volume) throws IOException {
-        return read(api.persistentVolumes().withName(volume.volume()));
-    }
-
-    private static Optional<PersistentVolumeClaim> readClaim(KubernetesClient api, Source volume) throws IOException {
-        return read(api.persistentVolumeClaims().inNamespace(volume.namespace()).withName(volume.claimName()));
     }
 
     private static <T> Optional<T> read(Resource<T> resource) throws IOException {

@@ -1,9 +1,13 @@
 package org.bowline.volumes.control;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
@@ -14,8 +18,11 @@ import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.settings.Settings;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.ObjectIndex;
+import org.bowline.volumes.state.ClaimRecords;
+import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -27,15 +34,24 @@ import org.osgi.service.component.annotations.Reference;
 /** Assembles {@link ClusterVolumes} on a control-plane node. Thread-safe. Refuses like {@link KubernetesAccess}. */
 @Component(service = ClusterReader.class)
 public final class ClusterReader {
+    private static final ClusterState NO_OBJECTS = ClusterState.of();
+
     private final KubernetesAccess kubernetes;
     private final Group group;
     private final Settings settings;
     private final SnapshotCatalog catalog;
     private final Slice<Cluster> clusters;
-    private volatile @Nullable Indexed indexed;
+    private final ClaimRecords records;
+    private final Inventories inventories;
+    private final AtomicReference<@Nullable Indexed> withClaims = new AtomicReference<>();
+    private final AtomicReference<@Nullable Indexed> withoutClaims = new AtomicReference<>();
 
     /** Each of these stays the same instance while it is unchanged, so comparing them is cheap. */
-    private record Origin(ObjectIndex<?> volumes, ObjectIndex<?> claims, List<KubernetesAccess.Volume> reported) {}
+    private record Origin(
+            ObjectIndex<?> volumes,
+            ObjectIndex<?> claims,
+            Object records,
+            Map<HostId, Inventories.Inventory> reported) {}
 
     private record Indexed(Origin origin, VolumeIndex volumes) {}
 
@@ -44,11 +60,15 @@ public final class ClusterReader {
             @Reference KubernetesAccess kubernetes,
             @Reference Group group,
             @Reference Settings settings,
-            @Reference SnapshotCatalog catalog) {
+            @Reference SnapshotCatalog catalog,
+            @Reference ClaimRecords records,
+            @Reference Inventories inventories) {
         this.kubernetes = kubernetes;
         this.group = group;
         this.settings = settings;
         this.catalog = catalog;
+        this.records = records;
+        this.inventories = inventories;
         clusters = group.slice(Cluster.SLICE, Cluster.class);
     }
 
@@ -63,22 +83,36 @@ public final class ClusterReader {
      * @throws IOException if the cache is stale
      */
     public ClusterVolumes cached() throws IOException {
-        ClusterState state = freshState();
-        Origin origin = new Origin(state.volumes(), state.claims(), kubernetes.volumes());
-        Indexed known = indexed;
-        if (known == null || !known.origin().equals(origin)) {
-            known = new Indexed(
-                    origin,
-                    PersistentVolumes.index(
-                            state.volumes().all(), state.claims().all(), origin.reported()));
-            indexed = known;
-        }
-        return with(known.volumes());
+        return with(index(freshState(), withClaims));
+    }
+
+    /**
+     * Returns the volumes as if no claim existed, as the same instance until they change. Works on any host. Does not
+     * block.
+     */
+    public VolumeIndex recorded() {
+        return index(NO_OBJECTS, withoutClaims);
+    }
+
+    private VolumeIndex index(ClusterState state, AtomicReference<@Nullable Indexed> last) {
+        Origin origin = new Origin(state.volumes(), state.claims(), records.version(), inventories.all());
+        Indexed known = last.get();
+        VolumeIndex volumes = known != null && known.origin().equals(origin)
+                ? known.volumes()
+                : VolumeIndexer.index(records.all(), origin.reported(), state);
+        last.set(new Indexed(origin, volumes));
+        return volumes;
     }
 
     /** Like {@link #cached}, but blocks on the API server. Use it where overlooking a volume could lose data. */
     public ClusterVolumes live() throws IOException {
-        return with(PersistentVolumes.read(kubernetes));
+        KubernetesClient api = kubernetes.api();
+        // Claims first, because a volume exists before its claim is bound.
+        List<HasMetadata> objects =
+                new ArrayList<>(ApiCalls.list(api.persistentVolumeClaims().inAnyNamespace(), claim -> true));
+        objects.addAll(ApiCalls.list(api.persistentVolumes(), volume -> !PersistentVolumes.isForeign(volume)));
+        Map<HostId, Inventories.Inventory> reported = inventories.all(); // never newer than the records
+        return with(VolumeIndexer.index(records.all(), reported, ClusterState.of(objects)));
     }
 
     /** Returns the informer cache, or throws if it is stale. */
@@ -103,7 +137,7 @@ public final class ClusterReader {
     }
 
     /** Registers a listener, which must not block. It is also called when nothing relevant has changed. */
-    Subscription watch(Runnable changed) {
+    public Subscription watch(Runnable changed) {
         List<Subscription> watches =
                 List.of(kubernetes.watch(changed), catalog.watch(changed), settings.watch(changed));
         return () -> watches.forEach(Subscription::close);

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.base.operation.Outcome;
@@ -18,8 +18,10 @@ import org.bowline.base.operation.StepAction;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.volumes.node.NodeTasks;
+import org.bowline.volumes.node.VolumeHosts;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Job.Phase;
+import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
@@ -32,6 +34,7 @@ import org.osgi.service.component.annotations.Reference;
 /** Performs the {@linkplain Phase phases} of jobs. Thread-safe. */
 @Component(service = JobSteps.class)
 public final class JobSteps implements StepAction<Job> {
+    private static final Set<Phase> BEFORE_SWITCH = Set.of(Phase.COPYING, Phase.STOPPING, Phase.FINALISING);
     private static final Duration COPY_WAIT = Duration.ofMinutes(10); // the copies then continue in the background
 
     private final KubernetesAccess kubernetes;
@@ -39,6 +42,9 @@ public final class JobSteps implements StepAction<Job> {
     private final SnapshotCatalog catalog;
     private final Snapshotter snapshotter;
     private final NodeTasks tasks;
+    private final VolumeHosts hosts;
+    private final ClaimBinder binder;
+    private final Jobs jobs;
 
     @Activate
     public JobSteps(
@@ -46,17 +52,27 @@ public final class JobSteps implements StepAction<Job> {
             @Reference ClusterReader reader,
             @Reference SnapshotCatalog catalog,
             @Reference Snapshotter snapshotter,
-            @Reference NodeTasks tasks) {
+            @Reference NodeTasks tasks,
+            @Reference VolumeHosts hosts,
+            @Reference ClaimBinder binder,
+            @Reference Jobs jobs) {
         this.kubernetes = kubernetes;
         this.reader = reader;
         this.catalog = catalog;
         this.snapshotter = snapshotter;
         this.tasks = tasks;
+        this.hosts = hosts;
+        this.binder = binder;
+        this.jobs = jobs;
     }
 
     @Override
     public Outcome<Job> perform(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
+        if (BEFORE_SWITCH.contains(job.phase()) && jobs.precedesTakeover(job)) {
+            // The job may have been reverted in the lost part of the log, so its copies could lack later writes.
+            return Outcome.failed("A takeover interrupted the operation. Start it again");
+        }
         return switch (job.phase()) {
             case SNAPSHOTTING -> takeSnapshot(job, attempt);
             case COPYING -> job.type() == Job.Type.MOVE ? copyForMove(run, attempt) : copyForRestore(run, attempt);
@@ -86,7 +102,8 @@ public final class JobSteps implements StepAction<Job> {
         String name = run.id() + "-first";
         snapshotter.take(job.oldVolumes(), name, Trigger.TRANSFER, attempt::check);
         for (Job.Item item : job.items()) {
-            tasks.restore(item.to().host(), run.id(), named(item.from(), name), null, attempt::check);
+            tasks.restore(
+                    item.to().host(), run.id(), named(Objects.requireNonNull(item.from()), name), null, attempt::check);
         }
         return Outcome.next(job.in(Phase.STOPPING));
     }
@@ -94,9 +111,10 @@ public final class JobSteps implements StepAction<Job> {
     private Outcome<Job> copyForRestore(Run<Job> run, StepAttempt attempt) throws IOException {
         createVolumes(run, attempt);
         for (Job.Item item : run.state().items()) {
-            boolean forLostHost =
-                    run.actor().equals(Actor.SYSTEM) && data(run, item).trigger() != Trigger.BACKUP;
-            if (forLostHost && !reader.cached().isGone(item.from().host())) {
+            boolean forLostHost = run.actor().equals(Actor.SYSTEM)
+                    && run.state().type() == Job.Type.RESTORE
+                    && data(run, item).trigger() != Trigger.BACKUP;
+            if (forLostHost && !isHostGone(item)) {
                 return Outcome.failed("The volume's host has returned, so its data stays in use");
             }
         }
@@ -104,34 +122,64 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     private Outcome<Job> stopPods(Job job, StepAttempt attempt) throws IOException {
-        attempt.await(() -> {
-            boolean stopped = true;
-            for (Job.Item item : job.items()) {
-                stopped &= claim(item, attempt).stopPods();
+        List<Job.Item> items = new ArrayList<>(job.items());
+        try {
+            attempt.await(() -> haveStopped(items, attempt));
+        } catch (RefusedException e) {
+            if (!SnapshotRefusals.isFinal(e)) {
+                throw e;
             }
-            return stopped;
-        });
+            return Outcome.next(job.with(items).in(Phase.REVERTING)).withFailure(e.detail());
+        }
         return Outcome.next(job.in(Phase.FINALISING));
+    }
+
+    /** @param items loses the manifest of a claim that someone else has deleted, so that it stays deleted */
+    private boolean haveStopped(List<Job.Item> items, StepAttempt attempt) throws IOException {
+        boolean stopped = true;
+        RefusedException failure = null;
+        for (int index = 0; index < items.size(); index++) {
+            try {
+                stopped &= claim(items.get(index), attempt).stopPods();
+            } catch (RefusedException e) {
+                if (!SnapshotRefusals.isFinal(e)) {
+                    throw e;
+                }
+                items.set(index, items.get(index).withoutClaim());
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return stopped;
     }
 
     private Outcome<Job> finalise(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
         if (job.type() == Job.Type.MOVE) {
+            for (Source volume : job.oldVolumes()) {
+                // An etcd restore may have brought the pods back, and a pod that was deleted by force may still be
+                // running.
+                attempt.await(() -> haveStopped(new ArrayList<>(job.items()), attempt) && hosts.seal(volume));
+            }
             snapshotter.take(job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
             createVolumes(run, attempt);
         }
         Map<Source, Snapshot.Contents> initial = new HashMap<>();
         for (Job.Item item : job.items()) {
-            initial.put(item.to(), data(run, item).contents().at(Instant.now()));
+            if (job.type() != Job.Type.RESET) {
+                initial.put(item.to(), data(run, item).contents().at(Instant.now()));
+            }
         }
         attempt.check();
         snapshotter.record(initial, run.id(), Trigger.TRANSFER);
-        return Outcome.next(job.in(Phase.SWITCHING));
+        return Outcome.next(job.in(Phase.SWITCHING)).along(binder.switchTo(job));
     }
 
     private Outcome<Job> switchVolumes(Job job, StepAttempt attempt) throws IOException {
         catalog.setFailure(job.namespace(), "");
-        return Outcome.finished(job).withFailure(String.join(". ", bind(job, Job.Item::to, attempt)));
+        return Outcome.finished(job).withFailure(String.join(". ", bind(job, attempt)));
     }
 
     private Outcome<Job> revert(Run<Job> run, StepAttempt attempt) throws IOException {
@@ -140,19 +188,21 @@ public final class JobSteps implements StepAction<Job> {
         catalog.edit(edit -> catalog.index()
                 .find(snapshot -> obsolete.contains(snapshot.name()))
                 .forEach(edit::remove));
-        Set<String> failures = bind(run.state(), Job.Item::from, attempt);
+        List<Job.Item> existing =
+                run.state().items().stream().filter(item -> item.from() != null).toList();
+        Set<String> failures = bind(run.state().with(existing), attempt);
         failures.remove(run.progress().failure());
         return Outcome.finished(run.state()).withFailure(String.join(". ", failures));
     }
 
     /** Binds every claim that can be bound, so that none stays blocked. Returns the failures of the others. */
-    private Set<String> bind(Job job, Function<Job.Item, Source> volume, StepAttempt attempt) throws IOException {
+    private Set<String> bind(Job job, StepAttempt attempt) throws IOException {
         List<Job.Item> pending = new ArrayList<>(job.items());
         Set<String> failures = new TreeSet<>();
         attempt.await(() -> {
             for (Job.Item item : List.copyOf(pending)) {
                 try {
-                    if (claim(item, attempt).bind(volume.apply(item))) {
+                    if (claim(item, attempt).bind()) {
                         pending.remove(item);
                     }
                 } catch (RefusedException e) {
@@ -169,20 +219,29 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     private ClaimSwitch claim(Job.Item item, StepAttempt attempt) throws IOException {
-        boolean hostGone = reader.cached().isGone(item.from().host());
-        return new ClaimSwitch(kubernetes.api(), reader.freshState(), item, hostGone, attempt);
+        return new ClaimSwitch(kubernetes.api(), reader.freshState(), binder, item, isHostGone(item), attempt);
+    }
+
+    private boolean isHostGone(Job.Item item) throws IOException {
+        Source from = item.from();
+        return from != null && reader.cached().isGone(from.host());
     }
 
     private void createVolumes(Run<Job> run, StepAttempt attempt) throws IOException {
         for (Job.Item item : run.state().items()) {
-            tasks.restore(item.to().host(), run.id(), data(run, item), item.to(), attempt::check);
+            if (run.state().type() == Job.Type.RESET) {
+                attempt.check();
+                hosts.create(item.to(), false);
+            } else {
+                tasks.restore(item.to().host(), run.id(), data(run, item), item.to(), attempt::check);
+            }
         }
     }
 
     /** Returns the snapshot that a new volume is created from. */
     private Snapshot data(Run<Job> run, Job.Item item) throws RefusedException {
         return run.state().type() == Job.Type.MOVE
-                ? named(item.from(), lastSnapshot(run))
+                ? named(Objects.requireNonNull(item.from()), lastSnapshot(run))
                 : catalog.get(item.snapshot());
     }
 

@@ -1,127 +1,163 @@
 package org.bowline.volumes.control;
 
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeSpec;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.kubernetes.client.api.ApiCalls;
-import org.bowline.kubernetes.client.api.ClaimRefs;
-import org.bowline.volumes.control.VolumeIndex.Use;
-import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.state.Snapshot.Source;
-import org.jspecify.annotations.Nullable;
+import org.bowline.volumes.state.StoredVolume;
 
-/** Reads and builds the PersistentVolumes of the {@code local} storage class. */
+/** Reads and builds the Kubernetes objects of the {@code local} storage class. Pure functions. */
 final class PersistentVolumes {
+    static final String STORAGE_CLASS = "local";
+    static final String PROVISIONER = "bowline.io/local";
+    static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+
+    /** The generation of an ephemeral volume, which has no record. */
+    static final long EPHEMERAL = 0;
+
     private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
-    private static final String PROVISIONER = "bowline.io/local";
+    private static final String HOST = "bowline.io/host"; // also the label that the driver gives each node
+    private static final String CLAIM = "bowline.io/claim";
+    private static final String GENERATION = "bowline.io/generation";
 
     private PersistentVolumes() {}
 
-    /** Omits the volumes of other provisioners, and ephemeral volumes, which are deleted with their pods. */
-    static VolumeIndex index(
-            Collection<PersistentVolume> objects,
-            Collection<PersistentVolumeClaim> claims,
-            List<KubernetesAccess.Volume> reported) {
-        Map<String, Long> sizes = new HashMap<>();
-        reported.forEach(volume -> sizes.put(volume.name(), volume.bytes()));
-        Map<String, PersistentVolumeClaim> claimsByName = new HashMap<>();
-        for (PersistentVolumeClaim claim : claims) {
-            claimsByName.put(
-                    claim.getMetadata().getNamespace() + "/"
-                            + claim.getMetadata().getName(),
-                    claim);
-        }
+    /** The part of a {@link ClaimRecord} that a PersistentVolume was created from. */
+    record Origin(Source source, long generation) {}
 
-        List<Volume> volumes = new ArrayList<>();
-        for (PersistentVolume object : objects) {
-            Source source = source(object).orElse(null);
-            if (source == null) {
-                continue;
-            }
-            PersistentVolumeClaim claim = claimsByName.get(source.claim());
-            if (claim == null || !isEphemeral(claim)) {
-                Instant created = Instant.parse(object.getMetadata().getCreationTimestamp());
-                volumes.add(new Volume(source, use(source, claim), created, sizes.get(source.volume())));
-            }
-        }
-        return new VolumeIndex(volumes);
-    }
-
-    /** Reads the volumes and their claims from the API server. */
-    static VolumeIndex read(KubernetesAccess kubernetes) throws IOException {
-        KubernetesClient api = kubernetes.api();
-        // Claims first, because a volume exists before its claim is bound.
-        List<PersistentVolumeClaim> claims =
-                ApiCalls.list(api.persistentVolumeClaims().inAnyNamespace(), claim -> true);
-        List<PersistentVolume> volumes =
-                ApiCalls.list(api.persistentVolumes(), volume -> source(volume).isPresent());
-        return index(volumes, claims, kubernetes.volumes());
-    }
-
-    private static Optional<Source> source(PersistentVolume volume) {
-        ObjectReference claim = volume.getSpec().getClaimRef();
-        if (claim == null
-                || !PROVISIONER.equals(volume.getMetadata().getAnnotations().get(PROVISIONED_BY))) {
+    /** Returns empty for the volumes of other provisioners, and for malformed ones. */
+    static Optional<Origin> origin(PersistentVolume volume) {
+        Map<String, String> annotations = volume.getMetadata().getAnnotations();
+        String id = volume.getMetadata().getName();
+        String claim = annotations.getOrDefault(CLAIM, "");
+        String host = annotations.getOrDefault(HOST, "");
+        String generation = annotations.getOrDefault(GENERATION, "");
+        boolean valid = StoredVolume.isId(id)
+                && StoredVolume.isClaim(claim)
+                && HostId.isId(host)
+                && generation.matches("\\d{1,18}");
+        if (isForeign(volume) || !valid) {
             return Optional.empty();
         }
-        String claimName = claim.getNamespace() + "/" + claim.getName();
-        return hostRequirement(volume.getSpec())
-                .flatMap(requirement -> requirement.getValues().stream().findFirst())
-                .filter(HostId::isId)
-                .map(host -> new Source(claimName, volume.getMetadata().getName(), new HostId(host)));
+        return Optional.of(new Origin(new Source(claim, id, new HostId(host)), Long.parseLong(generation)));
     }
 
-    private static Optional<NodeSelectorRequirement> hostRequirement(PersistentVolumeSpec spec) {
-        return Stream.ofNullable(spec.getNodeAffinity())
-                .flatMap(affinity -> affinity.getRequired().getNodeSelectorTerms().stream())
-                .flatMap(term -> term.getMatchExpressions().stream())
-                .findFirst();
+    static boolean isForeign(PersistentVolume volume) {
+        return !PROVISIONER.equals(volume.getMetadata().getAnnotations().get(PROVISIONED_BY));
     }
 
-    private static boolean isEphemeral(PersistentVolumeClaim claim) {
-        return claim.getMetadata().getOwnerReferences().stream().anyMatch(owner -> "Pod".equals(owner.getKind()));
+    /** Returns a claim's name as {@code namespace/name}. */
+    static String name(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getNamespace() + "/" + claim.getMetadata().getName();
     }
 
-    /** Only the claim decides, because its old and its new volume can both be in the phase Bound for a moment. */
-    private static Use use(Source volume, @Nullable PersistentVolumeClaim claim) {
-        if (claim == null || !isBound(claim)) {
-            return Use.UNUSED;
-        }
-        return volume.volume().equals(claim.getSpec().getVolumeName()) ? Use.BOUND : Use.REPLACED;
+    /** Returns the claim that a volume refers to, or an empty string. */
+    static String claimOf(PersistentVolume volume) {
+        ObjectReference claim = volume.getSpec().getClaimRef();
+        return claim == null ? "" : claim.getNamespace() + "/" + claim.getName();
+    }
+
+    /** Returns the volume that a claim has or asks for, or an empty string. */
+    static String volumeName(PersistentVolumeClaim claim) {
+        return Objects.requireNonNullElse(claim.getSpec().getVolumeName(), "");
+    }
+
+    /** Returns the requested size in bytes. */
+    static long request(PersistentVolumeClaim claim) {
+        return bytes(claim.getSpec().getResources().getRequests());
+    }
+
+    static long bytes(Map<String, Quantity> resources) {
+        Quantity size = resources.get("storage");
+        return size == null
+                ? 0
+                : size.getNumericalAmount()
+                        .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                        .longValue();
+    }
+
+    /** Returns whether Kubernetes has created the claim for a pod's {@code ephemeral} volume. */
+    static boolean isEphemeral(PersistentVolumeClaim claim) {
+        return claim.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> "Pod".equals(owner.getKind())
+                        && Boolean.TRUE.equals(owner.getController())
+                        && claim.getMetadata().getName().startsWith(owner.getName() + "-"));
+    }
+
+    static String ephemeralId(PersistentVolumeClaim claim) {
+        return "pvc-" + claim.getMetadata().getUid();
     }
 
     static boolean isBound(PersistentVolumeClaim claim) {
         return "Bound".equals(claim.getStatus().getPhase());
     }
 
-    /** Returns a {@linkplain ClaimRefs#reserved reserved} volume like the old one, with another name and host. */
-    static PersistentVolume successor(PersistentVolume old, Source next) {
-        PersistentVolume volume = ClaimRefs.reserved(old);
-        volume.setStatus(null);
-        volume.setMetadata(new ObjectMetaBuilder()
-                .withName(next.volume())
-                .withAnnotations(old.getMetadata().getAnnotations())
-                .build());
-        String oldPath = old.getSpec().getLocal().getPath();
-        volume.getSpec().getLocal().setPath(oldPath.replace(old.getMetadata().getName(), next.volume()));
-        hostRequirement(volume.getSpec())
-                .orElseThrow()
-                .setValues(List.of(next.host().value()));
-        return volume;
+    static StorageClass storageClass() {
+        return new StorageClassBuilder()
+                .withNewMetadata()
+                .withName(STORAGE_CLASS)
+                .addToAnnotations("storageclass.kubernetes.io/is-default-class", "true")
+                .endMetadata()
+                .withProvisioner(PROVISIONER)
+                .withReclaimPolicy("Retain")
+                .withVolumeBindingMode("WaitForFirstConsumer")
+                .build();
+    }
+
+    /** Returns a new PersistentVolume, which {@link #boundTo} completes. */
+    static PersistentVolume create(Origin origin) {
+        Source source = origin.source();
+        NodeSelectorRequirement onHost =
+                new NodeSelectorRequirement(HOST, "In", List.of(source.host().value()));
+        return new PersistentVolumeBuilder()
+                .withNewMetadata()
+                .withName(source.volume())
+                .addToAnnotations(PROVISIONED_BY, PROVISIONER)
+                .addToAnnotations(CLAIM, source.claim())
+                .addToAnnotations(HOST, source.host().value())
+                .addToAnnotations(GENERATION, Long.toString(origin.generation()))
+                .endMetadata()
+                .withNewSpec()
+                .withPersistentVolumeReclaimPolicy("Retain")
+                .withNewLocal() // unlike hostPath, it fails to mount if the path does not exist
+                .withPath(LocalVolumes.mountPath(source.volume()))
+                .endLocal()
+                .withNewNodeAffinity()
+                .withNewRequired()
+                .addNewNodeSelectorTerm()
+                .withMatchExpressions(onHost)
+                .endNodeSelectorTerm()
+                .endRequired()
+                .endNodeAffinity()
+                .endSpec()
+                .build();
+    }
+
+    /** Returns a copy that Kubernetes binds to this claim, and to no other. */
+    static PersistentVolume boundTo(PersistentVolume volume, PersistentVolumeClaim claim) {
+        return volume.edit()
+                .editSpec()
+                .withStorageClassName(claim.getSpec().getStorageClassName())
+                .withAccessModes(claim.getSpec().getAccessModes())
+                .withCapacity(claim.getSpec().getResources().getRequests())
+                .withNewClaimRef()
+                .withNamespace(claim.getMetadata().getNamespace())
+                .withName(claim.getMetadata().getName())
+                .withUid(claim.getMetadata().getUid())
+                .endClaimRef()
+                .endSpec()
+                .build();
     }
 }

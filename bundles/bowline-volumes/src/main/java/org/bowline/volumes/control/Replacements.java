@@ -53,7 +53,8 @@ public final class Replacements {
                 request, reader.live(), reader.freshState().pods().in(request.namespace()), Instant.now());
         List<Job.Item> items = new ArrayList<>();
         for (VolumePlanner.Transfer transfer : decision.transfers()) {
-            items.add(ClaimSwitch.prepare(kubernetes.api(), transfer));
+            items.add(ClaimSwitch.prepare(
+                    kubernetes.api(), transfer.from(), transfer.from().claim(), transfer.to(), transfer.snapshot()));
         }
         return new Prepared(Job.replace(request.type(), request.namespace(), items), decision.plan());
     }

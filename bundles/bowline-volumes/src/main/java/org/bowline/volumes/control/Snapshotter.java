@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;

@@ -5,12 +5,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's local volumes at one moment. Immutable, and compared by identity. Lists are sorted by claim. */
+/** The site's volumes at one moment. Immutable, and compared by identity. Lists are sorted by claim. */
 public final class VolumeIndex {
     private final List<Volume> all;
     private final Map<String, List<Volume>> byNamespace = new TreeMap<>();
@@ -19,18 +20,41 @@ public final class VolumeIndex {
     public enum Use {
         /** The claim uses the volume. */
         BOUND,
-        /** The claim uses another volume. */
+        /** The claim has had another volume since. */
         REPLACED,
-        /** The claim does not exist, or has no volume. */
-        UNUSED
+        /** The volume is current, but its claim does not exist. The next claim with that name gets it. */
+        UNUSED,
+        /** Only its host knows the volume, as after a takeover. It may be newer than the claim's current one. */
+        UNRECORDED
     }
 
-    /** @param bytes the approximate size of its files; null if its host has not reported that they exist */
+    /** Why pods cannot use a current volume. */
+    public enum Fault {
+        NONE,
+        /** Its files are gone. */
+        MISSING,
+        /** Its host knows that it was replaced, in a part of the log that a takeover has lost. */
+        SUPERSEDED,
+        /** The claim is still bound to an earlier volume. */
+        MISBOUND
+    }
+
+    /**
+     * @param created the epoch if the volume is unrecorded
+     * @param bytes the approximate size of its files; null if its host has not reported that they exist
+     * @param capacity the size that its claim requests, in bytes; 0 if unknown
+     */
     public record Volume(
             Source source,
             Use use,
             Instant created,
-            @Nullable Long bytes) {
+            @Nullable Long bytes,
+            long capacity,
+            Fault fault) {
+        public boolean isCurrent() {
+            return use == Use.BOUND || use == Use.UNUSED;
+        }
+
         public boolean isBound() {
             return use == Use.BOUND;
         }
@@ -57,6 +81,12 @@ public final class VolumeIndex {
     /** Returns the namespaces that have volumes, sorted by name. */
     public List<String> namespaces() {
         return List.copyOf(byNamespace.keySet());
+    }
+
+    public Optional<Volume> find(String id) {
+        return all.stream()
+                .filter(volume -> volume.source().volume().equals(id))
+                .findFirst();
     }
 
     public List<Volume> in(String namespace) {

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.ThreadPools;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.tree.Block;
 import org.bowline.volumes.tree.Compression;
 import org.bowline.volumes.tree.FileEntry;

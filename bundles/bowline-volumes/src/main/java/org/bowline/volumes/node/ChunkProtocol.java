@@ -15,7 +15,7 @@ import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
 import org.bowline.base.hash.Sha256;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.tree.Compression;
 import org.bowline.volumes.tree.TreeWalk;
 
@@ -54,8 +54,7 @@ final class ChunkProtocol {
      *
      * @param watcher called before each chunk
      */
-    static void fetch(Channel channel, ChunkStore store, Digest root, VolumeSnapshots.Watcher watcher)
-            throws IOException {
+    static void fetch(Channel channel, ChunkStore store, Digest root, Volumes.Watcher watcher) throws IOException {
         new TreeWalk(store, chunks -> {
                     watcher.check();
                     List<Digest> missing =

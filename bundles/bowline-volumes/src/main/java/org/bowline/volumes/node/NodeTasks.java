@@ -33,11 +33,12 @@ import org.bowline.base.process.FileTree;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.files.Extractor;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.StoredVolume;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -102,6 +103,7 @@ public final class NodeTasks implements ProtocolHandler {
     private final SnapshotCatalog catalog;
     private final LocalStore local;
     private final Replicator replicator;
+    private final LocalVolumes volumes;
     private final ExecutorService taking =
             ThreadPools.queued("bowline-snapshot", 1); // two must never pause the same pod
     private final ExecutorService restoring = ThreadPools.queued("bowline-restore", 1);
@@ -114,12 +116,14 @@ public final class NodeTasks implements ProtocolHandler {
             @Reference KubernetesAccess kubernetes,
             @Reference SnapshotCatalog catalog,
             @Reference LocalStore local,
-            @Reference Replicator replicator) {
+            @Reference Replicator replicator,
+            @Reference LocalVolumes volumes) {
         this.group = group;
         this.kubernetes = kubernetes;
         this.catalog = catalog;
         this.local = local;
         this.replicator = replicator;
+        this.volumes = volumes;
         rpc = new Rpc(peers, protocol());
         restoring.execute(this::cleanUp);
     }
@@ -127,7 +131,7 @@ public final class NodeTasks implements ProtocolHandler {
     private void cleanUp() {
         try {
             PodFreezer.resumeAll();
-            FileTree.delete(kubernetes.volumeStagingPath());
+            FileTree.delete(volumes.staging());
         } catch (IOException e) {
             LOG.error("Cannot clean up after an interrupted snapshot or restore", e);
         }
@@ -260,7 +264,7 @@ public final class NodeTasks implements ProtocolHandler {
                             .findFirst();
                     capture.add(
                             volume,
-                            kubernetes.volumePath(volume),
+                            volumes.data(volume),
                             base.map(Snapshot::root).orElse(null));
                 }
                 Map<String, Snapshot.Contents> contents = capture.run(hooks, request.maxPause());
@@ -285,7 +289,7 @@ public final class NodeTasks implements ProtocolHandler {
                 replicator.copy(snapshot);
                 long lost = store.lost();
                 try {
-                    if (volume != null && !Files.exists(kubernetes.volumePath(volume.volume()))) {
+                    if (volume != null && !Files.exists(volumes.data(volume.volume()))) {
                         extract(store, snapshot, volume);
                     }
                     return Map.of();
@@ -301,11 +305,12 @@ public final class NodeTasks implements ProtocolHandler {
 
     private void extract(ChunkStore store, Snapshot snapshot, Snapshot.Source volume) throws IOException {
         Path staging = Files.createDirectories(
-                kubernetes.volumeStagingPath().resolve(UUID.randomUUID().toString()),
+                volumes.staging().resolve(UUID.randomUUID().toString()),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
-            kubernetes.importVolume(
-                    volume.volume(), volume.claim(), Extractor.extract(store, snapshot.root(), staging));
+            LocalVolumes.Description description = new LocalVolumes.Description(
+                    volume.claim(), StoredVolume.Stage.NEW, LocalVolumes.Position.of(group.view()));
+            volumes.importFiles(volume.volume(), description, Extractor.extract(store, snapshot.root(), staging));
         } finally {
             FileTree.delete(staging);
         }

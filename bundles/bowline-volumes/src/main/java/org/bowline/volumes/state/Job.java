@@ -2,10 +2,11 @@ package org.bowline.volumes.state;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The plan and the current phase of an operation on the volumes of one namespace.
@@ -13,8 +14,10 @@ import org.bowline.volumes.state.Snapshot.Trigger;
  * @param snapshot the name of the snapshot to take; empty for a restore or a move
  * @param trigger why that snapshot is taken
  * @param items the claims that get a new volume
+ * @param group the id of the group that started the job; empty until then
  */
-public record Job(Type type, String namespace, String snapshot, Trigger trigger, List<Item> items, Phase phase) {
+public record Job(
+        Type type, String namespace, String snapshot, Trigger trigger, List<Item> items, Phase phase, String group) {
     public Job {
         items = List.copyOf(items);
     }
@@ -23,7 +26,11 @@ public record Job(Type type, String namespace, String snapshot, Trigger trigger,
     public enum Type {
         SNAPSHOT,
         RESTORE,
-        MOVE
+        MOVE,
+        /** Gives claims new, empty volumes. */
+        RESET,
+        /** Binds claims to their current volumes again, after etcd has been restored. It starts with SWITCHING. */
+        REBIND
     }
 
     /**
@@ -44,7 +51,7 @@ public record Job(Type type, String namespace, String snapshot, Trigger trigger,
         STOPPING,
         /** Copies the last changes of a move, and lists a first snapshot of each new volume. */
         FINALISING,
-        /** Binds the claims to the new volumes. */
+        /** Binds the claims to the new volumes, which became current when this phase began. */
         SWITCHING,
         /** Binds the claims to the old volumes after a failure or a cancellation. */
         REVERTING
@@ -53,41 +60,71 @@ public record Job(Type type, String namespace, String snapshot, Trigger trigger,
     /**
      * A claim that is deleted, and created again for another volume.
      *
-     * @param snapshot the number of the snapshot to restore; 0 for a move
-     * @param claimUid identifies the old claim
-     * @param manifest the claim to create. It is untyped so that hosts can list jobs without the Kubernetes client
+     * @param from null if the claim has no volume
+     * @param snapshot the number of the snapshot to restore; 0 unless the job is a restore
+     * @param manifest the claim to create, or null to create none. It is untyped so that hosts can list jobs without
+     *     the Kubernetes client
      */
-    public record Item(Source from, Source to, long snapshot, String claimUid, Map<?, ?> manifest) {}
+    public record Item(
+            @Nullable Source from,
+            Source to,
+            long snapshot,
+            @Nullable Map<?, ?> manifest) {
+        public Item withoutClaim() {
+            return new Item(from, to, snapshot, null);
+        }
+    }
 
     public static Job snapshot(String namespace, String name, Trigger trigger) {
-        return new Job(Type.SNAPSHOT, namespace, name, trigger, List.of(), Phase.SNAPSHOTTING);
+        return new Job(Type.SNAPSHOT, namespace, name, trigger, List.of(), Phase.SNAPSHOTTING, "");
     }
 
     public static Job replace(Type type, String namespace, List<Item> items) {
-        return new Job(type, namespace, "", Trigger.TRANSFER, items, Phase.COPYING);
+        return new Job(
+                type,
+                namespace,
+                "",
+                Trigger.TRANSFER,
+                items,
+                type == Type.REBIND ? Phase.SWITCHING : Phase.COPYING,
+                "");
     }
 
     public Job in(Phase next) {
-        return new Job(type, namespace, snapshot, trigger, items, next);
+        return new Job(type, namespace, snapshot, trigger, items, next, group);
+    }
+
+    public Job with(List<Item> newItems) {
+        return new Job(type, namespace, snapshot, trigger, newItems, phase, group);
+    }
+
+    Job startedIn(String groupId) {
+        return new Job(type, namespace, snapshot, trigger, items, phase, groupId);
+    }
+
+    /** Returns the claims that get another volume, as {@code namespace/name}. */
+    public List<String> claims() {
+        return items.stream().map(item -> item.to().claim()).toList();
     }
 
     public List<Source> oldVolumes() {
-        return items.stream().map(Item::from).toList();
+        return items.stream().flatMap(item -> Stream.ofNullable(item.from())).toList();
     }
 
     /** Returns whether an old or a new volume is on the host. */
     public boolean involves(HostId host) {
-        return items.stream()
-                .anyMatch(item ->
-                        item.from().host().equals(host) || item.to().host().equals(host));
+        return Stream.concat(oldVolumes().stream(), items.stream().map(Item::to))
+                .anyMatch(volume -> volume.host().equals(host));
     }
 
     public String title() {
-        String claims = oldVolumes().stream().map(Source::claim).collect(Collectors.joining(", "));
+        String claims = String.join(", ", claims());
         return switch (type) {
             case SNAPSHOT -> "Take the snapshot " + snapshot + " of " + namespace;
             case RESTORE -> "Restore " + claims;
             case MOVE -> "Move " + claims;
+            case RESET -> "Reset " + claims;
+            case REBIND -> "Reattach the current data of " + claims;
         };
     }
 

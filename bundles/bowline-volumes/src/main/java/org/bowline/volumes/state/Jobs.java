@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.RefusedException;
-import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operations;
@@ -24,10 +22,9 @@ import org.bowline.base.operation.OperationLog;
 import org.bowline.base.operation.ReadyVoters;
 import org.bowline.base.operation.Run;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /** The recent jobs of each namespace, in the group's state. Only the newest can be running. Thread-safe. */
@@ -37,7 +34,6 @@ public final class Jobs extends OperationLog<Job> {
 
     private final Group group;
     private final ReadyVoters voters;
-    private final Subscription reservation;
 
     @Activate
     public Jobs(
@@ -52,20 +48,16 @@ public final class Jobs extends OperationLog<Job> {
         super(rules, new GroupRunStore<>(group, "volume-jobs", Job.class, kubernetes::clusterId), voters);
         this.group = group;
         this.voters = voters;
-        reservation = kubernetes.reserveVolumes(this::neededVolumes);
     }
 
-    @Deactivate
-    void close() {
-        reservation.close();
+    /** Returns the claims that running jobs give another volume. */
+    public Set<String> busyClaims() {
+        return unfinished().stream().flatMap(job -> job.claims().stream()).collect(Collectors.toSet());
     }
 
-    /** A job needs its old volumes too, because it returns to them if it fails. */
-    private Set<String> neededVolumes() {
-        return unfinished().stream()
-                .flatMap(job -> job.items().stream())
-                .flatMap(item -> Stream.of(item.from().volume(), item.to().volume()))
-                .collect(Collectors.toSet());
+    /** Returns whether the job may have continued in a part of the log that a takeover has lost. */
+    public boolean precedesTakeover(Job job) {
+        return !job.group().equals(group.view().id());
     }
 
     /** Returns the nodes that can run jobs. The first of them also runs the schedule. */
@@ -83,7 +75,12 @@ public final class Jobs extends OperationLog<Job> {
      * @throws RefusedException {@link SnapshotRefusals#BUSY}
      */
     public Run<Job> start(String id, Job job, Actor actor) throws IOException {
-        Run<Job> run = Run.of(id, job.namespace(), actor, voters.self(), job);
+        Run<Job> run = Run.of(
+                id,
+                job.namespace(),
+                actor,
+                voters.self(),
+                job.startedIn(group.view().id()));
         start(run);
         return run;
     }

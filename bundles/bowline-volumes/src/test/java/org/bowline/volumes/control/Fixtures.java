@@ -5,22 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.state.Snapshot.Source;
 
 /** Kubernetes objects and assertions that several tests use. */
@@ -80,32 +77,15 @@ public final class Fixtures {
                 .build();
     }
 
-    /** Returns a volume like those of the driver's provisioner. */
-    static PersistentVolume volume(Source volume) {
-        NodeSelectorRequirement host = new NodeSelectorRequirement(
-                "bowline.io/host", "In", List.of(volume.host().value()));
-        return new PersistentVolumeBuilder()
-                .withNewMetadata()
-                .withName(volume.volume())
-                .addToAnnotations("pv.kubernetes.io/provisioned-by", "bowline.io/local")
+    /** Returns a claim that the scheduler has placed on a node. */
+    static PersistentVolumeClaim pending(String claim, String node) {
+        return claim(new Source(claim, "", TestCluster.A))
+                .edit()
+                .editMetadata()
+                .addToAnnotations(PersistentVolumes.SELECTED_NODE, node)
                 .endMetadata()
-                .withNewSpec()
-                .withAccessModes("ReadWriteOnce")
-                .withStorageClassName("local")
-                .withCapacity(SIZE)
-                .withPersistentVolumeReclaimPolicy("Retain")
-                .withNewLocal(null, "/volumes/" + volume.volume() + "/data")
-                .withNewClaimRef()
-                .withNamespace(volume.namespace())
-                .withName(volume.claimName())
-                .endClaimRef()
-                .withNewNodeAffinity()
-                .withNewRequired()
-                .addNewNodeSelectorTerm()
-                .withMatchExpressions(host)
-                .endNodeSelectorTerm()
-                .endRequired()
-                .endNodeAffinity()
+                .editSpec()
+                .withVolumeName(null)
                 .endSpec()
                 .build();
     }

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 import org.bowline.testkit.InterruptedSteps;
-import org.bowline.volumes.ApplicationSnapshots;
 import org.bowline.volumes.TestCluster;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Job.Phase;
 import org.bowline.volumes.state.Snapshot;
@@ -129,13 +128,14 @@ class InterferenceApiIT extends VolumeScenario {
         advanceTo(Phase.STOPPING);
         claim().delete();
         await().until(() -> claim().get() == null);
-        Source next = createVolume("data");
+        api.resource(Fixtures.pending(original.claim(), "c")).create();
 
         a.step(a.steps);
 
         assertThat(claim().require().isMarkedForDeletion()).isFalse();
         assertThat(finish()).contains("was deleted");
-        assertThat(current()).isEqualTo(next);
+        a.startClaimController();
+        await().until(() -> a.reader.live().volumes().bound(namespace), List.of(original)::equals);
     }
 
     @Test
@@ -154,7 +154,7 @@ class InterferenceApiIT extends VolumeScenario {
         Source neighbour = createVolume("wiki");
         a.snapshotter.take(List.of(neighbour), "upgrade", MANUAL, () -> {});
         snapshot("upgrade");
-        VolumeSnapshots service = new ApplicationSnapshots(a.reader, a.jobs, a.replacements);
+        Volumes service = a.service;
         Map<String, HostId> targets = service.planRestore(namespace, "upgrade", original.claim()::equals)
                 .targets();
         assertThat(targets).containsOnlyKeys(original.volume());

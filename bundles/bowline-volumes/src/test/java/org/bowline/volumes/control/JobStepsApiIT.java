@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.group.Takeover;
@@ -151,7 +150,7 @@ class JobStepsApiIT extends VolumeScenario {
         createPod("database");
         Job.Item item = start(Job.Type.MOVE, "c").state().items().get(0);
 
-        new ClaimSwitch(api, lagging, item, true, () -> {}).stopPods();
+        new ClaimSwitch(api, lagging, a.binder, item, true, () -> {}).stopPods();
 
         assertThat(pod.require().isMarkedForDeletion()).isFalse();
     }
@@ -228,7 +227,8 @@ class JobStepsApiIT extends VolumeScenario {
     void aMoveThatCannotWriteTheNewVolumeReturnsToTheOldOne() throws Exception {
         start(Job.Type.MOVE, "c");
         advanceTo(Phase.FINALISING);
-        Files.createFile(c.kubernetes.volumeStagingPath());
+        Files.createDirectories(c.local.root());
+        Files.createFile(c.local.staging());
 
         assertThat(finish()).startsWith("On c");
         assertThat(current()).isEqualTo(original);
@@ -282,17 +282,6 @@ class JobStepsApiIT extends VolumeScenario {
         }
 
         assertThat(finish()).isEmpty();
-    }
-
-    @Test
-    void everyNodeReservesTheVolumesOfARestoreUntilItEnds() throws Exception {
-        snapshot("earlier");
-        Source created = start(Job.Type.RESTORE, "").state().items().get(0).to();
-        Supplier<Set<String>> reserved = driver.reservations.getOrDefault(c.id, Set::of);
-
-        assertThat(reserved.get()).containsExactlyInAnyOrder(original.volume(), created.volume());
-        assertThat(finish()).isEmpty();
-        assertThat(reserved.get()).isEmpty();
     }
 
     @Test
@@ -361,7 +350,8 @@ class JobStepsApiIT extends VolumeScenario {
     @Test
     void aClaimThatGetsAnotherVolumeDuringTheSwitchFailsTheJob() throws Exception {
         crashWithoutAClaim();
-        createVolume("data");
+        api.resource(Fixtures.claim(new Source(original.claim(), "nfs-1", b.id)))
+                .create();
 
         assertThat(finish()).contains("another volume");
     }

@@ -76,7 +76,8 @@ class ScheduleTest {
     void aReplacedVolumeGetsOneLastSnapshot() {
         cluster.excluded.add("shop");
         Source old = cluster.addVolume("shop/data", B, Use.REPLACED);
-        cluster.volumes.add(new VolumeIndex.Volume(new Source("shop/data", "erased", B), Use.REPLACED, NOW, null));
+        cluster.volumes.add(new VolumeIndex.Volume(
+                new Source("shop/data", "erased", B), Use.REPLACED, NOW, null, 0, VolumeIndex.Fault.NONE));
         assertThat(schedule().snapshots()).containsExactly(in(0, RELEASED, old));
 
         cluster.add(old, RELEASED, 999, B);

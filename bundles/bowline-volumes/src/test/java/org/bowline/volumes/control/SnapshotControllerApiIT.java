@@ -22,14 +22,13 @@ import org.bowline.api.identity.BackupPart;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.CommandRunner;
-import org.bowline.volumes.ApplicationSnapshots;
 import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.SnapshotRow;
 import org.bowline.volumes.VolumeStatus;
 import org.bowline.volumes.VolumeStatus.State;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.shell.VolumeCommands;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
@@ -238,14 +237,14 @@ class SnapshotControllerApiIT extends VolumeScenario {
     @Test
     void theCallsOfAnUpgradeAndItsRollbackCanBeRepeated() throws Exception {
         a.startRunner();
-        VolumeSnapshots service = new ApplicationSnapshots(a.reader, a.jobs, a.replacements);
+        Volumes service = a.service;
         assertThat(service.covers(namespace)).isTrue();
         assertThat(service.covers("default")).isFalse();
         assertThat(service.take("upgrade", namespace, USER, () -> {})).isEmpty();
         Files.writeString(rows(original), "migrated");
         assertThat(service.take("upgrade", namespace, USER, () -> {})).isEmpty();
         await().until(this::states, List.of(State.PROTECTED)::equals);
-        VolumeSnapshots.Restore planned = service.planRestore(namespace, "upgrade", claim -> true);
+        Volumes.Restore planned = service.planRestore(namespace, "upgrade", claim -> true);
         assertThat(planned.plan().warnings()).anyMatch(text -> text.contains("loses the changes since"));
         assertThat(planned.targets()).isEqualTo(Map.of(original.volume(), b.id));
         assertThat(service.restore("rollback", namespace, "upgrade", Map.of(original.volume(), a.id), USER, () -> {}))
@@ -271,9 +270,7 @@ class SnapshotControllerApiIT extends VolumeScenario {
         a.startRunner();
         powerOff(b);
 
-        assertThat(new ApplicationSnapshots(a.reader, a.jobs, a.replacements)
-                        .take("upgrade", namespace, USER, () -> {}))
-                .isPresent();
+        assertThat(a.service.take("upgrade", namespace, USER, () -> {})).isPresent();
         assertRefused(SnapshotRefusals.FAILED, backupPart()::prepareBackup);
     }
 

@@ -2,11 +2,9 @@ package org.bowline.volumes.control;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,23 +20,23 @@ import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.TestSite;
 
-/** Stands in for the Kubernetes driver of all hosts, with a real API server, and with directories as volumes. */
+/** Stands in for the Kubernetes driver of all hosts, with a real API server. */
 final class TestDriver {
     final Set<HostId> lost = ConcurrentHashMap.newKeySet();
     final List<KubernetesAccess.RemovalGuard> guards = new CopyOnWriteArrayList<>();
-    final Map<HostId, Supplier<Set<String>>> reservations = new ConcurrentHashMap<>();
+
     final AtomicInteger apiUses = new AtomicInteger();
-    private final List<KubernetesAccess.Volume> volumes = new CopyOnWriteArrayList<>();
+
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final TestApiServer server;
     private final TestSite site;
-    private final Path directory;
+
     private volatile Duration age = Duration.ZERO;
 
-    TestDriver(TestApiServer server, TestSite site, Path directory) {
+    TestDriver(TestApiServer server, TestSite site) {
         this.server = server;
         this.site = site;
-        this.directory = directory;
+
         server.watch(this::notifyListeners);
     }
 
@@ -100,24 +98,22 @@ final class TestDriver {
 
         @Override
         public List<Volume> volumes() {
-            return List.copyOf(volumes);
+            throw unused();
         }
 
         @Override
         public Path volumePath(String name) {
-            return directory.resolve(host + "-" + name);
+            throw unused();
         }
 
         @Override
         public Path volumeStagingPath() {
-            return volumePath("staging");
+            throw unused();
         }
 
         @Override
         public void importVolume(String name, String claim, Path files) throws IOException {
-            Files.move(files, volumePath(name));
-            volumes.add(new Volume(name, claim, host, host.value(), 1));
-            notifyListeners();
+            throw unused();
         }
 
         @Override
@@ -133,8 +129,7 @@ final class TestDriver {
 
         @Override
         public Subscription reserveVolumes(Supplier<Set<String>> names) {
-            reservations.put(host, names);
-            return () -> reservations.remove(host);
+            throw unused();
         }
 
         @Override

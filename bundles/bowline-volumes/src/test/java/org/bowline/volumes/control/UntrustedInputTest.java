@@ -8,14 +8,11 @@ import static org.bowline.volumes.control.Fixtures.assertRefused;
 import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Snapshot;
@@ -72,24 +69,6 @@ class UntrustedInputTest {
     }
 
     @Test
-    void foreignMalformedAndEphemeralVolumesAreIgnored() {
-        List<PersistentVolume> volumes =
-                Stream.generate(() -> Fixtures.volume(cluster.data)).limit(4).toList();
-        volumes.forEach(volume -> volume.getMetadata().setCreationTimestamp(NOW.toString()));
-        volumes.get(0).getMetadata().getAnnotations().clear();
-        volumes.get(1).getSpec().setClaimRef(null);
-        volumes.get(2).getSpec().setNodeAffinity(null);
-        assertThat(PersistentVolumes.index(volumes, List.of(), List.of()).all())
-                .containsExactly(new VolumeIndex.Volume(cluster.data, VolumeIndex.Use.UNUSED, NOW, null));
-
-        PersistentVolumeClaim ephemeral = Fixtures.claim(cluster.data);
-        ephemeral.getMetadata().setOwnerReferences(List.of(Fixtures.owner("Pod")));
-        assertThat(PersistentVolumes.index(volumes, List.of(ephemeral), List.of())
-                        .all())
-                .isEmpty();
-    }
-
-    @Test
     void aHolderCannotBlockAnUnchangedVolumeByListingItsRootForAnotherClaim() throws Exception {
         Snapshot honest = cluster.add(SCHEDULED, 5, A, B);
         Source other = new Source("wiki/data", "pvc-2", B);
@@ -129,22 +108,5 @@ class UntrustedInputTest {
                 .endMetadata();
 
         assertThat(Pods.hook(pod.build())).contains(new NodeTasks.ContainerHook("b".repeat(64), "", "resume"));
-    }
-
-    @Test
-    void aPendingClaimDoesNotReplaceAVolume() {
-        PersistentVolume volume = Fixtures.volume(cluster.data);
-        volume.getMetadata().setCreationTimestamp(NOW.toString());
-        PersistentVolumeClaim pending = Fixtures.claim(cluster.data)
-                .edit()
-                .withNewStatus()
-                .withPhase("Pending")
-                .endStatus()
-                .build();
-        pending.getSpec().setVolumeName(null);
-
-        VolumeIndex index = PersistentVolumes.index(List.of(volume), List.of(pending), List.of());
-
-        assertThat(index.all()).extracting(VolumeIndex.Volume::use).containsExactly(VolumeIndex.Use.UNUSED);
     }
 }

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.UUID;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Approval;
@@ -26,10 +26,17 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.ApplicationVolumes;
 import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.TestSite;
 import org.bowline.volumes.VolumeMonitor;
+import org.bowline.volumes.api.Volumes;
+import org.bowline.volumes.node.InventoryCollector;
+import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.node.NodeTasks;
+import org.bowline.volumes.node.VolumeHosts;
+import org.bowline.volumes.state.ClaimRecords;
+import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
@@ -77,6 +84,13 @@ abstract class VolumeScenario {
         final JobSteps steps;
         final Snapshots snapshots;
         final VolumeMonitor monitor;
+        final LocalVolumes local;
+        final ClaimRecords records;
+        final Inventories inventories;
+        final VolumeHosts hosts;
+        final ClaimBinder binder;
+        final VolumeEraser eraser;
+        final Volumes service;
 
         Components(TestSite.Agent agent) {
             this.agent = agent;
@@ -84,15 +98,25 @@ abstract class VolumeScenario {
             kubernetes = driver.on(id);
             catalog = agent.catalog;
             audit = new MemoryAudit(id);
+            local = new LocalVolumes(directory.resolve(agent.name + "-volumes"));
+            records = new ClaimRecords(agent.group);
+            inventories = new Inventories(agent.group);
             NodeTasks tasks =
-                    new NodeTasks(agent.group, agent.peers, kubernetes, catalog, agent.store, agent.replicator);
+                    new NodeTasks(agent.group, agent.peers, kubernetes, catalog, agent.store, agent.replicator, local);
             resources.push(tasks::close);
             agent.peers.host(tasks);
             jobs = new Jobs(agent.group, agent.presence, kubernetes, audit);
-            reader = new ClusterReader(kubernetes, agent.group, site.settings, catalog);
+            hosts = new VolumeHosts(agent.group, agent.presence, agent.peers, local, records, jobs, catalog);
+            resources.push(hosts::close);
+            agent.peers.host(hosts);
+            resources.push(new InventoryCollector(agent.group, agent.presence, hosts, inventories)::close);
+            binder = new ClaimBinder(kubernetes, records, hosts, jobs);
+            eraser = new VolumeEraser(kubernetes, agent.group, records, inventories, jobs, hosts, catalog, audit);
+            reader = new ClusterReader(kubernetes, agent.group, site.settings, catalog, records, inventories);
             snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
             replacements = new Replacements(kubernetes, reader, jobs);
-            steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks);
+            steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);
+            service = new ApplicationVolumes(reader, jobs, replacements, eraser, kubernetes, agent.group);
             snapshots = new Snapshots(agent.group, catalog, jobs, reader, audit);
             monitor = new VolumeMonitor(kubernetes, agent.group, catalog, jobs, reader);
         }
@@ -101,6 +125,11 @@ abstract class VolumeScenario {
             resources.push(
                     new SnapshotController(agent.group, reader, catalog, jobs, snapshotter, replacements, steps)
                             ::close);
+        }
+
+        void startClaimController() {
+            jobs.voters().setReady(true);
+            resources.push(new ClaimController(kubernetes, reader, records, inventories, jobs, binder, catalog)::close);
         }
 
         void startRunner() {
@@ -122,7 +151,7 @@ abstract class VolumeScenario {
         api = SERVER.client();
         site = new TestSite(directory, "a", "b", "c");
         resources.push(site);
-        driver = new TestDriver(SERVER, site, directory);
+        driver = new TestDriver(SERVER, site);
         a = new Components(site.agents.get(0));
         b = new Components(site.agents.get(1));
         c = new Components(site.agents.get(2));
@@ -139,15 +168,17 @@ abstract class VolumeScenario {
     }
 
     Source createVolume(String claim) throws IOException {
-        Source volume = new Source(namespace + "/" + claim, "pvc-" + UUID.randomUUID(), b.id);
-        b.kubernetes.importVolume(volume.volume(), volume.claim(), Files.createTempDirectory(directory, "new"));
+        String name = namespace + "/" + claim;
+        api.resource(Fixtures.pending(name, "b")).create();
+        a.binder.bind(a.binder.read(name).orElseThrow());
+        Source volume = a.records.get(name).orElseThrow().source();
         Files.writeString(rows(volume), "first");
-        api.resource(Fixtures.volume(volume)).create();
-        // Otherwise, the binder may not know the volume yet, and would retry only after 15 s.
-        await().until(() ->
-                "Available".equals(persistentVolume(volume).getStatus().getPhase()));
-        api.resource(Fixtures.claim(volume)).create();
-        await().until(() -> a.reader.cached().volumes().bound(namespace).contains(volume));
+        SERVER.awaitState(state -> state.claims()
+                .get(namespace, claim)
+                .filter(PersistentVolumes::isBound)
+                .isPresent());
+        await().until(() -> Files.exists(b.local.link(volume.volume()))
+                && a.reader.recorded().find(volume.volume()).orElseThrow().hasFiles());
         return volume;
     }
 
@@ -167,7 +198,14 @@ abstract class VolumeScenario {
     }
 
     Path rows(Source volume) {
-        return driver.on(volume.host()).volumePath(volume.volume()).resolve("rows");
+        return on(volume).local.data(volume.volume()).resolve("rows");
+    }
+
+    Components on(Source volume) {
+        return Stream.of(a, b, c)
+                .filter(host -> host.id.equals(volume.host()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the volume of the namespace's first bound claim. */

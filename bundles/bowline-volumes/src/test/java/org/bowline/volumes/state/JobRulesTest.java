@@ -35,8 +35,7 @@ class JobRulesTest {
 
     @Test
     void aJobInvolvesTheOldAndTheNewHost() {
-        Job.Item item =
-                new Job.Item(new Source("shop/data", "old", A), new Source("shop/data", "new", B), 0, "uid", Map.of());
+        Job.Item item = new Job.Item(new Source("shop/data", "old", A), new Source("shop/data", "new", B), 0, Map.of());
         Job job = Job.replace(Job.Type.MOVE, "shop", List.of(item));
 
         assertThat(List.of(A, B, C)).filteredOn(job::involves).containsExactly(A, B);

@@ -1,21 +1,29 @@
 package org.bowline.volumes;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots.Watcher;
+import org.bowline.api.plan.Approval;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.volumes.api.Volumes;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.control.ClusterReader;
+import org.bowline.volumes.control.ForeignVolumes;
 import org.bowline.volumes.control.Replacement;
 import org.bowline.volumes.control.Replacements;
+import org.bowline.volumes.control.VolumeEraser;
+import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot.Source;
@@ -25,9 +33,9 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Takes and restores snapshots as part of another module's operation. */
+/** Lists, snapshots, restores and erases volumes as part of another module's operation. */
 @Component
-public final class ApplicationSnapshots implements VolumeSnapshots {
+public final class ApplicationVolumes implements Volumes {
     /** These end the caller's operation. It retries after any other error. */
     private static final List<RefusalType> PERMANENT = List.of(
             Refusal.NOT_FOUND,
@@ -39,17 +47,77 @@ public final class ApplicationSnapshots implements VolumeSnapshots {
     private final ClusterReader reader;
     private final Jobs jobs;
     private final Replacements replacements;
+    private final VolumeEraser eraser;
+    private final KubernetesAccess kubernetes;
+    private final Group group;
+
+    // The last result of current(), and what it was derived from. Guarded by this.
+    private List<Volume> listed = List.of();
+    private List<Object> listedFrom = List.of();
 
     private interface JobFactory {
         Job create() throws IOException;
     }
 
     @Activate
-    public ApplicationSnapshots(
-            @Reference ClusterReader reader, @Reference Jobs jobs, @Reference Replacements replacements) {
+    public ApplicationVolumes(
+            @Reference ClusterReader reader,
+            @Reference Jobs jobs,
+            @Reference Replacements replacements,
+            @Reference VolumeEraser eraser,
+            @Reference KubernetesAccess kubernetes,
+            @Reference Group group) {
         this.reader = reader;
         this.jobs = jobs;
         this.replacements = replacements;
+        this.eraser = eraser;
+        this.kubernetes = kubernetes;
+        this.group = group;
+    }
+
+    @Override
+    public synchronized List<Volume> current() {
+        GroupView view = group.view();
+        VolumeIndex index = reader.recorded();
+        List<Object> origin = List.of(index, view.members());
+        if (!origin.equals(listedFrom)) {
+            listed = index.all().stream()
+                    .filter(VolumeIndex.Volume::isCurrent)
+                    .map(volume -> describe(volume, view))
+                    .toList();
+            listedFrom = origin;
+        }
+        return listed;
+    }
+
+    private static Volume describe(VolumeIndex.Volume volume, GroupView view) {
+        Source source = volume.source();
+        return new Volume(
+                source.volume(),
+                source.claim(),
+                source.host(),
+                view.name(source.host()),
+                Optional.ofNullable(volume.bytes()));
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return group.watch(changed);
+    }
+
+    @Override
+    public void erase(String id, Actor actor) throws IOException {
+        eraser.erase(id, Approval.ANY, actor);
+    }
+
+    @Override
+    public void retainForeign(Predicate<String> claims) throws IOException {
+        new ForeignVolumes(kubernetes.api()).retain(claims);
+    }
+
+    @Override
+    public void reserveForeign(Predicate<String> claims) throws IOException {
+        new ForeignVolumes(kubernetes.api()).reserve(claims);
     }
 
     @Override
@@ -97,9 +165,14 @@ public final class ApplicationSnapshots implements VolumeSnapshots {
     }
 
     private static Map<String, HostId> targets(Job job) {
-        return job.items().stream()
-                .collect(Collectors.toMap(
-                        item -> item.from().volume(), item -> item.to().host()));
+        Map<String, HostId> targets = new HashMap<>();
+        for (Job.Item item : job.items()) {
+            Source from = item.from();
+            if (from != null) {
+                targets.put(from.volume(), item.to().host());
+            }
+        }
+        return targets;
     }
 
     private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<Source> volumes)

@@ -1,0 +1,106 @@
+package org.bowline.volumes.api;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bowline.api.Actor;
+import org.bowline.api.Subscription;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
+import org.osgi.annotation.versioning.ConsumerType;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * Volumes and their snapshots, for a module that changes applications. The service exists while the volumes module
+ * runs.
+ *
+ * <p>Thread-safe. Calls block on the API server and need a control-plane node. Claims are written as
+ * {@code namespace/name}. A call that is repeated with the same id, on any node, waits for the operation that the first
+ * one started.
+ */
+@ProviderType
+public interface Volumes {
+    /** Called about once a second during a wait. Throw to stop waiting; the operation continues. */
+    @ConsumerType
+    interface Watcher {
+        void check() throws IOException;
+    }
+
+    /**
+     * A claim's current volume. The next claim with the same name gets it automatically, even in a new cluster.
+     *
+     * @param id the name of its PersistentVolume
+     * @param bytes the approximate size of its files; empty until its host has measured them
+     */
+    record Volume(String id, String claim, HostId host, String hostName, Optional<Long> bytes) {
+        /** Returns the claim's name without its namespace. */
+        public String claimName() {
+            return claim.substring(claim.indexOf('/') + 1);
+        }
+    }
+
+    /**
+     * Returns the current volumes, sorted by claim, as the same instance until they change. Works on any host, and does
+     * not block.
+     */
+    List<Volume> current();
+
+    /** Registers a listener, which must not block. It is also called when {@link #current} has not changed. */
+    Subscription watch(Runnable changed);
+
+    /**
+     * Erases a volume whose claim has been deleted, and records that in the audit log. Its snapshots are kept.
+     *
+     * @throws org.bowline.api.RefusedException {@code NOT_FOUND}, {@code volume-in-use}, {@code volumes-busy} or
+     *     {@code volume-not-erased}
+     */
+    void erase(String id, Actor actor) throws IOException;
+
+    /** Prevents other storage classes from deleting the volumes of these claims together with the claims. */
+    void retainForeign(Predicate<String> claims) throws IOException;
+
+    /** Reserves the retained volumes of other storage classes for the next claims with the same names. */
+    void reserveForeign(Predicate<String> claims) throws IOException;
+
+    /** Returns whether the namespace has volumes that snapshots are taken of. */
+    boolean covers(String namespace) throws IOException;
+
+    /** Takes a snapshot before an upgrade, and returns why it failed. The id becomes the snapshot's name. */
+    Optional<String> take(String id, String namespace, Actor actor, Watcher watcher) throws IOException;
+
+    /**
+     * What a restore would do.
+     *
+     * @param targets the host that each volume is restored on, by the name of the volume that is replaced
+     */
+    record Restore(Plan plan, Map<String, HostId> targets) {
+        public Restore {
+            targets = Map.copyOf(targets);
+        }
+    }
+
+    /**
+     * Plans a {@link #restore}. The caller includes the plan in its own.
+     *
+     * @throws org.bowline.api.RefusedException if the restore is not possible
+     */
+    Restore planRestore(String namespace, String snapshot, Predicate<String> claims) throws IOException;
+
+    /**
+     * Binds the claims to new volumes with the snapshot's data, and returns why that failed. The old volumes are kept.
+     *
+     * @param targets the confirmed {@link Restore#targets}; the restore fails without a change if they differ now. The
+     *     plan's fingerprint cannot serve here, because it also covers pods, which the caller has stopped since
+     */
+    Optional<String> restore(
+            String id, String namespace, String snapshot, Map<String, HostId> targets, Actor actor, Watcher watcher)
+            throws IOException;
+
+    /**
+     * Cancels a {@link #restore} if that is still possible, waits for its end, and returns whether the data was
+     * restored.
+     */
+    boolean cancelRestore(String id, String namespace, Watcher watcher) throws IOException;
+}

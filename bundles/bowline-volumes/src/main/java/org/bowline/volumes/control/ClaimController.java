@@ -1,0 +1,270 @@
+package org.bowline.volumes.control;
+
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Actor;
+import org.bowline.api.Subscription;
+import org.bowline.api.identity.HostId;
+import org.bowline.base.thread.Backoff;
+import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.control.BindingRules.Need;
+import org.bowline.volumes.control.PersistentVolumes.Origin;
+import org.bowline.volumes.state.ClaimRecord;
+import org.bowline.volumes.state.ClaimRecords;
+import org.bowline.volumes.state.Inventories;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.StoredVolume.Stage;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles the storage class, the claims and the PersistentVolumes with the records, on the first ready node. It
+ * finds work in the informer cache, and reads the affected objects again before it acts.
+ *
+ * <p>Owns the thread {@code bowline-volumes-claims}.
+ */
+@Component(
+        immediate = true,
+        service = {})
+public final class ClaimController {
+    private static final Logger LOG = LoggerFactory.getLogger(ClaimController.class);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(30);
+    private static final int MAX_DISCARDS = 20; // for each host and round
+
+    private interface Task {
+        void run() throws IOException;
+    }
+
+    private final KubernetesAccess kubernetes;
+    private final ClusterReader reader;
+    private final ClaimRecords records;
+    private final Inventories inventories;
+    private final Jobs jobs;
+    private final ClaimBinder binder;
+    private final SnapshotCatalog catalog;
+    private final ReconcileLoop loop = new ReconcileLoop("bowline-volumes-claims", this::round);
+    private final Subscription watch;
+
+    // Confined to the loop's thread.
+    private final Map<String, Backoff> attempts = new HashMap<>();
+    private List<Object> settled = List.of(); // the last input that needed no work
+
+    @Activate
+    public ClaimController(
+            @Reference KubernetesAccess kubernetes,
+            @Reference ClusterReader reader,
+            @Reference ClaimRecords records,
+            @Reference Inventories inventories,
+            @Reference Jobs jobs,
+            @Reference ClaimBinder binder,
+            @Reference SnapshotCatalog catalog) {
+        this.kubernetes = kubernetes;
+        this.reader = reader;
+        this.records = records;
+        this.inventories = inventories;
+        this.jobs = jobs;
+        this.binder = binder;
+        this.catalog = catalog;
+        watch = reader.watch(this::onChange);
+        loop.start();
+    }
+
+    @Deactivate
+    void close() {
+        watch.close();
+        loop.close();
+    }
+
+    private void onChange() {
+        if (reader.hasCluster()) {
+            loop.wake();
+        }
+    }
+
+    private Duration round() {
+        if (!jobs.voters().isFirst()) {
+            return MAX_RETRY;
+        }
+        ClusterState state;
+        try {
+            state = reader.freshState();
+        } catch (IOException e) {
+            LOG.trace("This node cannot reconcile the claims: {}", e.toString());
+            return MAX_RETRY;
+        }
+        Set<String> busy = jobs.busyClaims();
+        Set<HostId> reachable = catalog.copies().reports().keySet();
+        List<Object> input = List.of(
+                state.claims(),
+                state.volumes(),
+                state.storageClasses(),
+                records.version(),
+                inventories.all(),
+                busy,
+                reachable);
+        if (input.equals(settled)) {
+            return MAX_RETRY;
+        }
+        Map<String, Task> tasks = adoptions(state);
+        if (tasks.isEmpty()) { // everything else relies on the records
+            addBindings(tasks, state, busy);
+            addDeletions(tasks, state);
+            addDiscards(tasks, state, busy, reachable);
+        }
+        settled = tasks.isEmpty() ? input : List.of();
+        return run(tasks);
+    }
+
+    private Map<String, Task> adoptions(ClusterState state) {
+        Map<String, Task> tasks = new LinkedHashMap<>();
+        for (PersistentVolume volume : state.volumes().all()) {
+            Origin origin = PersistentVolumes.origin(volume).orElse(null);
+            if (origin != null
+                    && BindingRules.isNewer(origin, record(origin.source().claim()))) {
+                tasks.put("record the volume " + origin.source().volume(), () -> binder.adopt(volume, origin));
+            }
+        }
+        return tasks;
+    }
+
+    private void addBindings(Map<String, Task> tasks, ClusterState state, Set<String> busy) {
+        // An administrator may have made another class the default, so the class is only created, never updated.
+        if (state.storageClasses().get(PersistentVolumes.STORAGE_CLASS).isEmpty()) {
+            tasks.put(
+                    "create the storage class",
+                    () -> ApiCalls.run(kubernetes.api().resource(PersistentVolumes.storageClass())::create));
+        }
+        for (PersistentVolumeClaim claim : state.claims().all()) {
+            String name = PersistentVolumes.name(claim);
+            String namespace = claim.getMetadata().getNamespace();
+            if (busy.contains(name)) {
+                continue;
+            }
+            Need need = BindingRules.need(claim, record(name), state);
+            if (need == Need.REBIND || ClaimSwitch.isBlocked(claim)) {
+                tasks.put("reattach the current volumes of " + namespace, () -> rebind(namespace, state));
+            } else if (need == Need.PROVISION || need == Need.BIND) {
+                tasks.put("provide a volume for " + name, () -> bind(name));
+            }
+        }
+    }
+
+    private void bind(String claim) throws IOException {
+        Optional<ClaimBinder.Binding> binding = binder.read(claim);
+        if (binding.isPresent()) {
+            binder.bind(binding.get());
+        }
+    }
+
+    /**
+     * Starts one job for all claims that an etcd restore has left on an earlier volume, or in the middle of a switch.
+     */
+    private void rebind(String namespace, ClusterState state) throws IOException {
+        if (jobs.running(namespace).isPresent()) {
+            return;
+        }
+        List<Job.Item> items = new ArrayList<>();
+        for (PersistentVolumeClaim cached : state.claims().in(namespace)) {
+            ClaimBinder.Binding binding =
+                    binder.read(PersistentVolumes.name(cached)).orElse(null);
+            ClaimRecord record = binding == null ? null : binding.record();
+            if (binding != null
+                    && record != null
+                    && (binding.need() == Need.REBIND || ClaimSwitch.isBlocked(binding.claim()))) {
+                Source from = binding.outdatedVolume().orElse(record.source());
+                items.add(new Job.Item(
+                        from, record.source(), 0, ClaimSwitch.manifest(kubernetes.api(), binding.claim())));
+            }
+        }
+        if (!items.isEmpty()) {
+            jobs.start(Jobs.newId(), Job.replace(Job.Type.REBIND, namespace, items), Actor.SYSTEM);
+        }
+    }
+
+    private void addDeletions(Map<String, Task> tasks, ClusterState state) {
+        for (PersistentVolume volume : state.volumes().all()) {
+            Origin origin = PersistentVolumes.origin(volume).orElse(null);
+            if (origin == null || volume.isMarkedForDeletion() || isClaimed(origin.source(), state)) {
+                continue;
+            }
+            if (origin.generation() == PersistentVolumes.EPHEMERAL
+                    || BindingRules.isObsolete(origin, record(origin.source().claim()))) {
+                tasks.put(
+                        "delete the PersistentVolume " + origin.source().volume(),
+                        () -> binder.deleteObject(origin.source()));
+            }
+        }
+    }
+
+    /** Adds at most one task for each host, so that a hostile host's inventory cannot keep this thread busy. */
+    private void addDiscards(Map<String, Task> tasks, ClusterState state, Set<String> busy, Set<HostId> reachable) {
+        inventories.all().forEach((host, inventory) -> {
+            List<Source> leftovers = inventory.volumes().stream()
+                    .filter(stored -> stored.stage() == Stage.NEW || stored.stage() == Stage.EPHEMERAL)
+                    .map(stored -> new Source(stored.claim(), stored.id(), host))
+                    .filter(volume -> !busy.contains(volume.claim()) && !isClaimed(volume, state))
+                    .limit(MAX_DISCARDS)
+                    .toList();
+            if (reachable.contains(host) && !leftovers.isEmpty()) {
+                tasks.put("discard the leftover volumes on " + jobs.voters().name(host), () -> {
+                    for (Source volume : leftovers) {
+                        binder.discard(volume);
+                    }
+                });
+            }
+        });
+    }
+
+    private static boolean isClaimed(Source volume, ClusterState state) {
+        return state.claims()
+                .get(volume.namespace(), volume.claimName())
+                .filter(claim -> ClaimBinder.refersTo(claim, volume))
+                .isPresent();
+    }
+
+    private @Nullable ClaimRecord record(String claim) {
+        return records.get(claim).orElse(null);
+    }
+
+    /** A task backs off for as long as it is found again, because the cache shows its result only later. */
+    private Duration run(Map<String, Task> tasks) {
+        attempts.keySet().retainAll(tasks.keySet());
+        Duration next = MAX_RETRY;
+        for (Map.Entry<String, Task> task : tasks.entrySet()) {
+            Backoff backoff = attempts.computeIfAbsent(
+                    task.getKey(), key -> new Backoff(System::nanoTime, FIRST_RETRY, MAX_RETRY));
+            if (backoff.isDue() && jobs.voters().isFirst()) {
+                try {
+                    task.getValue().run();
+                } catch (IOException e) {
+                    LOG.warn("Cannot {}; will retry: {}", task.getKey(), SnapshotRefusals.detail(e));
+                }
+                backoff.recordFailure();
+            }
+            next = ReconcileLoop.min(next, backoff.remaining());
+        }
+        return next;
+    }
+}
