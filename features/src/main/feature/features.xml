@@ -179,6 +179,7 @@
 
   <feature name="bowline-applications" version="${project.version}" description="Installs applications with Helm">
     <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
+    <feature version="${project.version}" dependency="true">bowline-volumes</feature>
     <bundle dependency="true">mvn:org.yaml/snakeyaml/${version.snakeyaml}</bundle>
     <bundle>mvn:org.bowline/bowline-applications/${project.version}</bundle>
   </feature>

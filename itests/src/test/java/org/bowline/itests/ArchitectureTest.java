@@ -52,7 +52,7 @@ class ArchitectureTest {
             Map.entry("cluster", 6),
             Map.entry("update", 6),
             Map.entry("driver", 8),
-            Map.entry("applications", 9),
+            Map.entry("applications", 10),
             Map.entry("volumes", 9),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
@@ -190,6 +190,23 @@ class ArchitectureTest {
                 });
             }
         }
+    }
+
+    /** A second writer would need its own rule for which volume is current. Other modules read the cache. */
+    @Test
+    void onlyTheVolumesModuleWritesPersistentVolumes() throws IOException {
+        Pattern access = Pattern.compile(
+                "persistentVolumes\\(\\)|model\\.PersistentVolume(Builder)?;|kind: PersistentVolume\\b");
+        Set<String> modules = new TreeSet<>();
+        for (Path bundle : bundles()) {
+            for (Path file : files(bundle.resolve("src/main").toString(), ".java", ".yaml")) {
+                if (access.matcher(Files.readString(file)).find()) {
+                    modules.add(module(bundle));
+                }
+            }
+        }
+
+        assertThat(modules).containsExactly("kubernetes-client", "volumes");
     }
 
     /** The installer must keep working while the API or a library used by the modules is being replaced. */

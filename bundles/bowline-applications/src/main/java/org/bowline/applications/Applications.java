@@ -188,7 +188,7 @@ public final class Applications {
         ChartFiles files = packages.files(packages.find(source), budget);
         SchemaSecrets schema = SchemaSecrets.of(files.schema(), budget);
         Values defaults = new Values(Values.parse(files.values(), budget), schema.all());
-        Values values = (release.isPresent() ? state(release.get()).values(releases, kubernetes) : Values.NONE)
+        Values values = (release.isPresent() ? planner.currentValues(state(release.get())) : Values.NONE)
                 .declaring(schema.all());
         Set<String> secrets = new TreeSet<>(schema.all());
         secrets.addAll(defaults.secretPointers());

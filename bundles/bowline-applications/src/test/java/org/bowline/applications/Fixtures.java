@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
@@ -21,8 +22,8 @@ import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.values.Values;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.TestIdentity;
+import org.bowline.volumes.api.Volumes.Volume;
 
 /** Records and Kubernetes objects of the application {@code shop}. */
 public final class Fixtures {
@@ -101,6 +102,6 @@ public final class Fixtures {
     }
 
     public static Volume volume(String name, String claim) {
-        return new Volume(name, "shop/" + claim, HOST, "b", 1);
+        return new Volume(name, "shop/" + claim, HOST, "b", Optional.of(1L));
     }
 }

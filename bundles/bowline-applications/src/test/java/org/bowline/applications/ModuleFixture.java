@@ -53,7 +53,6 @@ import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -64,6 +63,7 @@ import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,8 +76,8 @@ public abstract class ModuleFixture {
 
     protected final TestContent content = new TestContent();
     protected final MemorySettings settings = new MemorySettings();
-    final MemorySnapshots snapshots = new MemorySnapshots();
-    final ApplicationData data = new ApplicationData();
+    final MemoryVolumes snapshots = new MemoryVolumes(this);
+    protected final ApplicationData data = new ApplicationData();
     final List<Volume> volumes = new CopyOnWriteArrayList<>();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
@@ -143,7 +143,7 @@ public abstract class ModuleFixture {
                         List.of()));
         packages = new Packages(content, updates, host);
         releases = new Releases(kubernetes);
-        monitor = new StatusMonitor(kubernetes, group, slice, operations, releases);
+        monitor = new StatusMonitor(kubernetes, group, slice, operations, releases, data);
         logs = new PodLogs(kubernetes, releases);
         Helm helm = new Helm(kubernetes, host);
         troubleshooter = new Troubleshooter(kubernetes, releases, monitor, logs);
@@ -158,9 +158,9 @@ public abstract class ModuleFixture {
                 settings,
                 data);
         applications = new Applications(kubernetes, slice, operations, group, packages, releases, planner, audit);
-        MemorySnapshots excluding = new MemorySnapshots(); // until a test binds its own
+        MemoryVolumes excluding = new MemoryVolumes(this); // until a test binds its own
         excluding.excluded = true;
-        data.bindSnapshots(excluding);
+        data.bindVolumes(excluding);
         configure(false, 3);
         content.addImage(Fixtures.digest(1));
         content.addPackage("1.0.0");
@@ -187,11 +187,6 @@ public abstract class ModuleFixture {
             case "helm" -> TestApiServer.program("helm");
             case "kubeconfig" -> kubeconfig;
             case "nodes" -> List.of(self);
-            case "volumes", "currentVolumes" -> List.copyOf(volumes);
-            case "eraseVolume" -> {
-                RefusedException.throwIf(Optional.ofNullable(eraseRefusals.poll()));
-                yield volumes.remove((Volume) arguments[0]);
-            }
             default -> throw new UnsupportedOperationException(method.getName());
         });
     }
@@ -283,7 +278,7 @@ public abstract class ModuleFixture {
                 shop.namespace() + "/" + claim,
                 group.view().self(),
                 "a",
-                1);
+                Optional.of(1L));
         api.resource(Fixtures.object(PersistentVolume.class, """
                 metadata: {name: %s}
                 spec:
@@ -292,7 +287,7 @@ public abstract class ModuleFixture {
                   persistentVolumeReclaimPolicy: Delete
                   csi: {driver: example.com, volumeHandle: unused}
                   claimRef: {namespace: %s, name: %s}
-                """.formatted(volume.name(), shop.namespace(), claim)))
+                """.formatted(volume.id(), shop.namespace(), claim)))
                 .create();
         volumes.add(volume);
         return volume;

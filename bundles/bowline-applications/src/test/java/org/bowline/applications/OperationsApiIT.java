@@ -25,10 +25,10 @@ import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Phase;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,7 +70,7 @@ class OperationsApiIT extends ModuleFixture {
     }
 
     private void upgradeWithMigration() throws IOException {
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         complete(install(""));
         complete(upgrade(""));
         snapshots.data = "migrated rows";
@@ -93,7 +93,7 @@ class OperationsApiIT extends ModuleFixture {
 
     @Test
     void aRollbackRunsTheEarlierImageAlthoughItsTagWasOverridden() throws IOException {
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         complete(install("text: first"));
         String password = applied().get("password");
         content.addImage(Fixtures.digest(2));
@@ -112,7 +112,7 @@ class OperationsApiIT extends ModuleFixture {
 
     @Test
     void aFailedUpgradeIsRolledBackAndNamesItsSnapshot() throws IOException {
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         complete(install(""));
 
         assertThat(runInterrupted(upgrade("mode: rejected")))
@@ -141,13 +141,13 @@ class OperationsApiIT extends ModuleFixture {
         OperationData.delete(api, start(upgrade("")));
         assertThat(finish(steps)).contains("values are missing", "Nothing was changed");
 
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         snapshots.failure = Optional.of("The disk is full");
         start(upgrade(""));
         assertThat(finish(steps)).contains("The disk is full", "Nothing was changed");
 
         start(upgrade(""));
-        data.unbindSnapshots(snapshots);
+        data.unbindVolumes(snapshots);
         assertThat(finish(steps)).contains("volumes module", "Nothing was changed");
         assertThat(releases.of(shop)).hasSize(1);
     }
@@ -205,12 +205,12 @@ class OperationsApiIT extends ModuleFixture {
         upgradeWithMigration();
         start(rollback(true));
         advanceTo(Phase.RESTORE);
-        data.unbindSnapshots(snapshots);
+        data.unbindVolumes(snapshots);
         advanceTo(Phase.REVERT);
 
         String failure = finish((run, attempt) -> {
             if (run.progress().attempts() == 20) {
-                data.bindSnapshots(snapshots);
+                data.bindVolumes(snapshots);
             }
             return steps.perform(run, attempt);
         });
@@ -241,13 +241,13 @@ class OperationsApiIT extends ModuleFixture {
         assertThat(releases.of(shop)).isEmpty();
         assertThat(volumes).containsExactly(kept);
         assertThat(api.persistentVolumes()
-                        .withName(kept.name())
+                        .withName(kept.id())
                         .require()
                         .getSpec()
                         .getPersistentVolumeReclaimPolicy())
                 .isEqualTo("Retain");
         assertThat(runInterrupted(install("claims: [rows]"))).isEmpty();
-        assertThat(volumeOf("rows")).isEqualTo(kept.name());
+        assertThat(volumeOf("rows")).isEqualTo(kept.id());
         assertThat(applied()).containsEntry("password", password);
     }
 
@@ -262,7 +262,7 @@ class OperationsApiIT extends ModuleFixture {
                         Fixtures.object(PersistentVolumeClaim.class, """
                 metadata: {name: rows, namespace: %s}
                 spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
-                """.formatted(shop.namespace(), restored.name())))
+                """.formatted(shop.namespace(), restored.id())))
                 .create();
         eventually(() ->
                 assertThat(api.resource(claim).require().getStatus().getPhase()).isEqualTo("Bound"));
@@ -342,7 +342,7 @@ class OperationsApiIT extends ModuleFixture {
                         .get())
                 .isNull();
         assertThat(api.persistentVolumes()
-                        .withName(unrecorded.name())
+                        .withName(unrecorded.id())
                         .require()
                         .getSpec()
                         .getPersistentVolumeReclaimPolicy())

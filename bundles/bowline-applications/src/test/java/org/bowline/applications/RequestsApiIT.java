@@ -153,7 +153,8 @@ class RequestsApiIT extends ModuleFixture {
         content.addPackage("4.0.0");
         content.inUse.add("shop-1.0.0.tar");
         List<Digest> installed = packages.all().stream().map(ChartPackage::id).toList();
-        Cleanup cleanup = new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings);
+        Cleanup cleanup =
+                new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings, data);
         try (cleanup) {
             slice.replaceIdle(slice.get(shop), slice.get(shop).withPackages(installed));
 
@@ -169,7 +170,8 @@ class RequestsApiIT extends ModuleFixture {
         clusterId = "next";
         assertThat(slice.orphans()).hasSize(1);
 
-        Cleanup cleanup = new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings);
+        Cleanup cleanup =
+                new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings, data);
         try (cleanup) {
             eventually(() -> assertThat(slice.orphans()).isEmpty());
         }
@@ -213,7 +215,8 @@ class RequestsApiIT extends ModuleFixture {
         slice.replaceIdle(other, other.withPackages(List.of(installed.get(2))));
         slice.replaceIdle(slice.get(shop), slice.get(shop).withPackages(installed));
 
-        Cleanup cleanup = new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings);
+        Cleanup cleanup =
+                new Cleanup(kubernetes, slice, operations, group, packages, content.catalog(), settings, data);
         try (cleanup) {
             eventually(() -> assertThat(slice.get(shop).packages()).hasSize(2));
         }
@@ -248,7 +251,7 @@ class RequestsApiIT extends ModuleFixture {
 
     @Test
     void aRestoreOmitsTheClaimsOfANeighbour() throws IOException {
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
 
         data.planRestore(Fixtures.NEW.withClaims(Set.of("shop/data-db-#")), "upgrade");
         assertThat(snapshots.plannedClaims).accepts("shop/data-db-0").rejects("shop/wiki");

@@ -20,8 +20,8 @@ import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.Task;
 import org.bowline.base.operation.Run;
 import org.bowline.base.release.PublisherKey;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,11 +50,7 @@ class SafeguardsApiIT extends ModuleFixture {
     }
 
     private String reclaimPolicy(Volume volume) {
-        return api.persistentVolumes()
-                .withName(volume.name())
-                .require()
-                .getSpec()
-                .getPersistentVolumeReclaimPolicy();
+        return api.persistentVolumes().withName(volume.id()).require().getSpec().getPersistentVolumeReclaimPolicy();
     }
 
     @Test
@@ -100,13 +96,13 @@ class SafeguardsApiIT extends ModuleFixture {
         assertThat(reclaimPolicy(old)).isEqualTo("Retain");
         // A volume that is provisioned during the upgrade has the policy of its storage class.
         api.persistentVolumes()
-                .withName(added.name())
+                .withName(added.id())
                 .accept(volume -> volume.getSpec().setPersistentVolumeReclaimPolicy("Delete"));
 
         operations.cancel(id, USER);
         String failure = finish(steps);
 
-        assertThat(claim.require().getSpec().getVolumeName()).isEqualTo(old.name());
+        assertThat(claim.require().getSpec().getVolumeName()).isEqualTo(old.id());
         assertThat(reclaimPolicy(added)).isEqualTo("Retain");
         assertThat(failure).contains("Rolled back to 1.0.0");
     }
@@ -138,7 +134,7 @@ class SafeguardsApiIT extends ModuleFixture {
         complete(install("claims: [rows]"));
         slice.replaceIdle(slice.get(shop), null);
         api.persistentVolumes()
-                .withName(volume.name())
+                .withName(volume.id())
                 .accept(live -> live.getSpec().setPersistentVolumeReclaimPolicy("Delete"));
 
         complete(upgrade("claims: []"));
@@ -149,7 +145,7 @@ class SafeguardsApiIT extends ModuleFixture {
 
     @Test
     void aFailingRollbackHookIsReportedAndOnlyARollbackWithDataSkipsIt() throws IOException {
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         complete(install("{mode: rejected, hook: pre-rollback}"));
         complete(upgrade(""));
 
@@ -208,22 +204,22 @@ class SafeguardsApiIT extends ModuleFixture {
         provision("rows", "rows");
         complete(install("claims: [rows]"));
         start(uninstall("rows"));
-        data.unbindSnapshots(data.requireSnapshots());
+        data.unbindVolumes(data.requireVolumes());
 
-        refusal(Refusal.STARTING, () -> steps.perform(lastRun(), () -> {}));
+        refusal(ApplicationRefusals.VOLUMES_UNAVAILABLE, () -> steps.perform(lastRun(), () -> {}));
 
         assertThat(releases.of(shop)).hasSize(1);
     }
 
     @Test
     void nothingIsStoppedForARestoreThatCannotRun() throws IOException {
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         complete(install(""));
         complete(upgrade(""));
         start(rollback(true));
-        data.unbindSnapshots(snapshots);
+        data.unbindVolumes(snapshots);
 
-        refusal(Refusal.STARTING, () -> steps.perform(lastRun(), () -> {}));
+        refusal(ApplicationRefusals.VOLUMES_UNAVAILABLE, () -> steps.perform(lastRun(), () -> {}));
 
         assertThat(api.apps()
                         .statefulSets()

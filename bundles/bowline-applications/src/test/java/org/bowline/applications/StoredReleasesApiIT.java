@@ -39,11 +39,11 @@ import org.bowline.applications.state.Request;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.status.ApplicationReports;
 import org.bowline.base.operation.Run;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,12 +69,12 @@ class StoredReleasesApiIT extends ModuleFixture {
         storeRevision(1, "deployed", CLAIM);
         provision("rows", "rows");
         Applications.Proposal upgrade = upgrade("claims: [rows]");
-        data.unbindSnapshots(data.requireSnapshots());
-        refusal(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, () -> start(upgrade));
-        refusal(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, () -> start(uninstall("rows")));
+        data.unbindVolumes(data.requireVolumes());
+        refusal(ApplicationRefusals.VOLUMES_UNAVAILABLE, () -> start(upgrade));
+        refusal(ApplicationRefusals.VOLUMES_UNAVAILABLE, () -> start(uninstall("rows")));
         assertThat(operations.all()).isEmpty();
 
-        data.bindSnapshots(snapshots);
+        data.bindVolumes(snapshots);
         Plan covered = upgrade.plan();
         assertThat(covered.changes()).extracting(Plan.Change::what).contains("snapshotted");
         assertThat(covered.warnings()).singleElement().asString().contains("from the chart foreign");
@@ -153,7 +153,7 @@ class StoredReleasesApiIT extends ModuleFixture {
         refusal(ApplicationRefusals.VOLUME_UNKNOWN, () -> start(uninstall("wiki")));
         String id = start(uninstall("rows"));
 
-        assertThat(lastRun().state().request().erase()).containsExactly(own.name());
+        assertThat(lastRun().state().request().erase()).containsExactly(own.id());
         assertThat(OperationData.read(api, id).orElseThrow().toValues().secrets())
                 .containsValue("hunter22");
     }
@@ -204,9 +204,9 @@ class StoredReleasesApiIT extends ModuleFixture {
                 .withClaims(Set.of(provision("rows", "rows").claim()))
                 .finish(Fixtures.succeeded(Action.UNINSTALL, 1));
         ReleaseState state = new ReleaseState(uninstalled, List.of());
-        assertThat(state.values(releases, kubernetes).secrets()).containsValue("hunter22");
+        assertThat(state.values(releases, kubernetes, volumes).secrets()).containsValue("hunter22");
         volumes.clear();
-        assertThat(state.values(releases, kubernetes).secrets()).isEmpty();
+        assertThat(state.values(releases, kubernetes, volumes).secrets()).isEmpty();
     }
 
     @Test
@@ -251,7 +251,7 @@ class StoredReleasesApiIT extends ModuleFixture {
         storeRevision(1, "deployed", CLAIM);
         eventually(() -> assertThat(monitor.find("shop").health()).isEqualTo(Health.HEALTHY));
 
-        volumes.add(new Volume("pv", shop.namespace() + "/rows", Fixtures.HOST, "b", 1));
+        volumes.add(new Volume("pv", shop.namespace() + "/rows", Fixtures.HOST, "b", Optional.of(1L)));
         assertThat(monitor.find("shop").volumes()).hasSize(1);
         recordOperation(Fixtures.rolledBack(1));
         assertThat(monitor.find("shop").lastFailure()).isNotEmpty();
@@ -259,12 +259,12 @@ class StoredReleasesApiIT extends ModuleFixture {
 
     @Test
     void theSnapshotsServiceThatReplacesAnotherStaysBound() throws IOException {
-        MemorySnapshots updated = new MemorySnapshots();
-        data.bindSnapshots(snapshots);
-        data.bindSnapshots(updated);
-        data.unbindSnapshots(snapshots);
+        MemoryVolumes updated = new MemoryVolumes(this);
+        data.bindVolumes(snapshots);
+        data.bindVolumes(updated);
+        data.unbindVolumes(snapshots);
 
-        assertThat(data.requireSnapshots()).isSameAs(updated);
+        assertThat(data.requireVolumes()).isSameAs(updated);
     }
 
     @Test

@@ -10,7 +10,6 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.bowline.api.Subscription;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
@@ -98,11 +97,6 @@ public final class ApplicationVolumes implements Volumes {
                 source.host(),
                 view.name(source.host()),
                 Optional.ofNullable(volume.bytes()));
-    }
-
-    @Override
-    public Subscription watch(Runnable changed) {
-        return group.watch(changed);
     }
 
     @Override

@@ -18,8 +18,8 @@ public final class ApplicationRefusals {
             409,
             "Bowline cannot read the Helm release",
             "Manage the release with Helm directly, or uninstall it with app:uninstall, which keeps its volumes.");
-    public static final RefusalType SNAPSHOTS_UNAVAILABLE = RefusalType.of(
-            "application-snapshots-unavailable",
+    public static final RefusalType VOLUMES_UNAVAILABLE = RefusalType.of(
+            "application-volumes-unavailable",
             503,
             "The application's volumes cannot be managed now",
             "If an update is in progress, wait for it to finish, and try again. Otherwise, check the agent's log.");

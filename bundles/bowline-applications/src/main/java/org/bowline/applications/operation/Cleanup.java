@@ -21,6 +21,7 @@ import org.bowline.applications.ApplicationSettings;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.base.thread.ReconcileLoop;
@@ -71,8 +72,9 @@ public final class Cleanup implements AutoCloseable {
             @Reference Group group,
             @Reference Packages packages,
             @Reference Catalog catalog,
-            @Reference Settings settings) {
-        this(kubernetes, slice, operations, group, packages, catalog, settings, System::nanoTime);
+            @Reference Settings settings,
+            @Reference ApplicationData data) {
+        this(kubernetes, slice, operations, group, packages, catalog, settings, data, System::nanoTime);
         loop.start();
     }
 
@@ -85,6 +87,7 @@ public final class Cleanup implements AutoCloseable {
             Packages packages,
             Catalog catalog,
             Settings settings,
+            ApplicationData data,
             LongSupplier nanoTime) {
         this.kubernetes = kubernetes;
         this.slice = slice;
@@ -95,7 +98,7 @@ public final class Cleanup implements AutoCloseable {
         this.settings = settings;
         this.nanoTime = nanoTime;
         sweptAt = nanoTime.getAsLong();
-        sweeper = new Sweeper(kubernetes, slice);
+        sweeper = new Sweeper(kubernetes, slice, data);
         watches = List.of(group.watch(loop::wake), kubernetes.watch(this::requestSweep));
     }
 

@@ -33,7 +33,7 @@ import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -73,7 +73,7 @@ public final class OperationSteps implements StepAction<Task> {
         this.releases = releases;
         this.troubleshooter = troubleshooter;
         this.volumes = volumes;
-        claims = new Claims(kubernetes);
+        claims = new Claims(kubernetes, volumes);
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     private Outcome<Task> stop(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
-        volumes.requireSnapshots();
+        volumes.requireVolumes();
         List<Resource> workloads = state.currentRevision(releases).rendered().workloads();
         new Workloads(kubernetes.api()).delete(workloads, attempt);
         return Outcome.next(task.at(Phase.RESTORE));
@@ -125,7 +125,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
         unlock(state.revisions(), attempt);
         claims.retain(state.application().claims(), attempt);
-        claims.rebind(data.get().claims(), attempt);
+        claims.rebind(data.get().claims().keySet(), attempt);
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
             return Outcome.next(task.at(Phase.RECORD));
@@ -187,7 +187,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
         Revision previous = releases.read(stored.get());
         claims.retain(state.application().claims(), attempt);
-        claims.rebind(previous.rendered().claims(), attempt);
+        claims.rebind(previous.rendered().claims().keySet(), attempt);
         helm.rollback(
                 task.release(),
                 previous.number(),
@@ -210,7 +210,7 @@ public final class OperationSteps implements StepAction<Task> {
     private Outcome<Task> uninstall(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         if (!request.erase().isEmpty()) {
-            volumes.requireSnapshots(); // otherwise, the release would be deleted without its volumes
+            volumes.requireVolumes(); // otherwise, the release would be deleted without its volumes
         }
         unlock(state.revisions(), attempt);
         boolean readable = state.isReadable(releases);
@@ -235,8 +235,8 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     private Outcome<Task> erase(Task task, StepAttempt attempt) throws IOException {
-        for (Volume volume : kubernetes.volumes()) {
-            if (task.request().erase().contains(volume.name())) {
+        for (Volume volume : volumes.requireVolumes().current()) {
+            if (task.request().erase().contains(volume.id())) {
                 try {
                     claims.erase(volume, task.request().actor(), attempt);
                 } catch (RefusedException e) {

@@ -7,14 +7,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.state.Task;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.api.Volumes.Volume;
 
 /**
  * Decides what {@link Cleanup} may delete. All methods are pure functions.
@@ -57,8 +58,14 @@ record Retention(Map<ReleaseName, Task> tasks, List<Application> applications) {
         return applications.stream()
                 .filter(one -> !installed.contains(one.release()) && !tasks.containsKey(one.release()))
                 .filter(one -> one.isGone(volumes))
-                .filter(one -> ClaimRules.byClaim(cluster.volumes().all(), one.claims())
-                        .isEmpty())
+                .filter(one -> !hasPersistentVolume(one, cluster))
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean hasPersistentVolume(Application application, ClusterState cluster) {
+        return cluster.volumes().all().stream()
+                .flatMap(volume -> Stream.ofNullable(volume.getSpec().getClaimRef()))
+                .map(claim -> claim.getNamespace() + "/" + claim.getName())
+                .anyMatch(claim -> Rendered.match(application.claims(), claim).isPresent());
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.applications.state.OperationData;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -15,17 +16,20 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 final class Sweeper {
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
+    private final ApplicationData data;
     private Set<Application> markedRecords = Set.of();
     private Set<String> markedData = Set.of();
 
-    Sweeper(KubernetesAccess kubernetes, ApplicationSlice slice) {
+    Sweeper(KubernetesAccess kubernetes, ApplicationSlice slice, ApplicationData data) {
         this.kubernetes = kubernetes;
         this.slice = slice;
+        this.data = data;
     }
 
     /** Blocks on the API server, and returns whether something is waiting for the next sweep. */
     boolean sweep(Retention retention) throws IOException {
-        sweepRecords(retention.goneApplications(kubernetes.state(), kubernetes.volumes()));
+        sweepRecords(retention.goneApplications(
+                kubernetes.state(), data.requireVolumes().current()));
         sweepData(retention.neededData());
         return !markedRecords.isEmpty() || !markedData.isEmpty();
     }

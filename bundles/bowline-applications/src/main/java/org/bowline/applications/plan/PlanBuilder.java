@@ -23,11 +23,11 @@ import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.Difference;
 import org.bowline.applications.model.ReleaseName;
-import org.bowline.applications.state.ApplicationData.Coverage;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.volumes.api.Volumes.Volume;
 
 /** Collects the findings of one plan, and compares the two versions. Performs no I/O. Not thread-safe. */
 final class PlanBuilder {
@@ -84,10 +84,12 @@ final class PlanBuilder {
     /** Lists volumes with their effect: reused, snapshotted, kept or erased. */
     private void addVolumes(List<Volume> volumes, String effect) {
         for (Volume volume :
-                volumes.stream().sorted(Comparator.comparing(Volume::name)).toList()) {
+                volumes.stream().sorted(Comparator.comparing(Volume::id)).toList()) {
             findings.change(
-                    volume.claimName(), effect, Volume.describeSize(volume.bytes()) + " on " + volume.hostName());
-            basedOn(volume.name());
+                    volume.claimName(),
+                    effect,
+                    volume.bytes().map(CommandOutput::size).orElse("unknown size") + " on " + volume.hostName());
+            basedOn(volume.id());
         }
     }
 
@@ -105,11 +107,8 @@ final class PlanBuilder {
         }
     }
 
-    /**
-     * Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. Every agent has the
-     * volumes module, so its absence is a restart or a fault, and refuses the upgrade.
-     */
-    void describeSnapshot(Coverage coverage, List<Volume> volumes) {
+    /** Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. */
+    void describeSnapshot(boolean covered, List<Volume> volumes) {
         Set<String> claims = installedClaims();
         List<Volume> inNamespace = volumes.stream()
                 .filter(volume -> volume.claim().startsWith(release.namespace() + "/"))
@@ -117,14 +116,12 @@ final class PlanBuilder {
         if (claims.isEmpty() && inNamespace.isEmpty()) { // an operator's claims are not in the chart
             return;
         }
-        basedOn(coverage.name());
-        switch (coverage) {
-            case COVERED -> listSnapshotted(usedBy(from.rendered(), inNamespace), claims);
-            case NOT_COVERED ->
-                warn("No snapshot is taken, so the data cannot be rolled back. The namespace " + release.namespace()
-                        + " is excluded from snapshots, or uses no local volume");
-            case MODULE_STOPPED ->
-                refuse(ApplicationRefusals.SNAPSHOTS_UNAVAILABLE, "The volumes module is not running");
+        basedOn("covered: " + covered);
+        if (covered) {
+            listSnapshotted(usedBy(from.rendered(), inNamespace), claims);
+        } else {
+            warn("No snapshot is taken, so the data cannot be rolled back. The namespace " + release.namespace()
+                    + " is excluded from snapshots, or uses no local volume");
         }
     }
 
@@ -162,7 +159,8 @@ final class PlanBuilder {
         addVolumes(erased, "erased");
         addVolumes(volumes.stream().filter(volume -> !erased.contains(volume)).toList(), "kept");
         if (!erased.isEmpty()) {
-            warn("Any snapshots of the erased volumes are kept until you delete them");
+            warn(
+                    "Any snapshots of the erased volumes, and the volumes that they replaced, are kept until you delete them");
         }
         return erased;
     }

@@ -35,7 +35,6 @@ import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationData;
-import org.bowline.applications.state.ApplicationData.Coverage;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
@@ -43,8 +42,8 @@ import org.bowline.applications.status.StatusMonitor;
 import org.bowline.applications.values.SchemaSecrets;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.volumes.api.Volumes;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -157,14 +156,20 @@ public final class Planner {
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
     private String planSnapshot(PlanBuilder plan, ReleaseState state) throws IOException {
-        Coverage coverage = data.coverage(state.application().release());
-        plan.describeSnapshot(coverage, kubernetes.currentVolumes());
-        return coverage == Coverage.COVERED ? "upgrade-" + randomId() : "";
+        boolean covered =
+                data.requireVolumes().covers(state.application().release().namespace());
+        plan.describeSnapshot(covered, data.requireVolumes().current());
+        return covered ? "upgrade-" + randomId() : "";
+    }
+
+    /** Returns the values that the next revision starts from. */
+    public Values currentValues(ReleaseState state) throws IOException {
+        return state.values(releases, kubernetes, data.requireVolumes().current());
     }
 
     private Values values(ReleaseState state, SchemaSecrets schema, DeployRequest request, MemoryBudget budget)
             throws IOException {
-        Values merged = state.values(releases, kubernetes)
+        Values merged = currentValues(state)
                 .declaring(schema.all())
                 .with(Values.parse(request.values().orElse(""), budget), request.replaceValues());
         return merged.generating(Stream.concat(
@@ -241,7 +246,7 @@ public final class Planner {
                         Refusal.NOT_FOUND,
                         "No snapshot was taken when revision " + revision
                                 + " was replaced. Roll back without data, and use volume:restore"));
-        VolumeSnapshots.Restore restore = data.planRestore(application, snapshot);
+        Volumes.Restore restore = data.planRestore(application, snapshot);
         plan.include(restore.plan());
         plan.warn("The application is down during the rollback, and the chart's rollback hooks are skipped");
         return new SnapshotUse(snapshot, restore.targets());
@@ -251,19 +256,17 @@ public final class Planner {
     public Planned uninstall(ReleaseState state, List<String> erase, Actor actor) throws IOException {
         boolean readable = state.isReadable(releases);
         PlanBuilder plan = readable ? begin(Action.UNINSTALL, state) : beginUnreadable(state);
-        Values values = readable ? state.values(releases, kubernetes) : state.lastOperationValues(kubernetes);
+        Values values = readable ? currentValues(state) : state.lastOperationValues(kubernetes);
         Map<String, String> claims = plan.from().rendered().claims();
-        List<Volume> volumes = state.application().withClaims(claims.keySet()).volumes(kubernetes.volumes());
+        List<Volume> volumes = state.application()
+                .withClaims(claims.keySet())
+                .volumes(data.requireVolumes().current());
         if (hasFailedToUninstall(state) && state.newest() > 0) {
             plan.warn("The last attempt to uninstall failed, so the chart's hooks are skipped");
         }
         List<String> names =
-                plan.eraseVolumes(volumes, erase).stream().map(Volume::name).toList();
-        if (!names.isEmpty() && !data.isAvailable()) {
-            plan.refuse(
-                    ApplicationRefusals.SNAPSHOTS_UNAVAILABLE,
-                    "Volumes cannot be erased while the volumes module is not running");
-        }
+                plan.eraseVolumes(volumes, erase).stream().map(Volume::id).toList();
+
         return new Planned(
                 plan.buildUninstall(),
                 state.application(),
@@ -303,7 +306,7 @@ public final class Planner {
             plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
         images.check(plan, rendered.images(), kubernetes.nodes(), occupied);
-        plan.compareVolumes(kubernetes.currentVolumes(), rendered);
+        plan.compareVolumes(data.requireVolumes().current(), rendered);
     }
 
     /** A hook that fails would otherwise prevent uninstalling forever. */

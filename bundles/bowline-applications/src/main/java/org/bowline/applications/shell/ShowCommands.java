@@ -23,7 +23,6 @@ import org.bowline.applications.model.PackageRow;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.applications.status.StatusMonitor;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
@@ -138,7 +137,9 @@ public final class ShowCommands {
             status.volumes()
                     .forEach(one -> out.line(
                             "Volume %s: %s on %s",
-                            one.claim(), KubernetesAccess.Volume.describeSize(one.bytes()), one.hostName()));
+                            one.claim(),
+                            one.bytes() == 0 ? "unknown size" : CommandOutput.size(one.bytes()),
+                            one.hostName()));
             out.line("");
         }
     }

@@ -11,7 +11,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ReleaseName;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.volumes.api.Volumes.Volume;
 
 /**
  * What Bowline has done to a Helm release. Helm's own storage remains the authority on what is installed.

@@ -1,16 +1,16 @@
 package org.bowline.applications.state;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Rendered;
-import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.StepAttempt;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.volumes.api.Volumes;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -18,55 +18,39 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Takes and restores snapshots of an application's volumes through the volumes module, which may be restarting.
- * Thread-safe; calls block.
+ * Manages an application's volumes through the volumes module, which may be restarting. Thread-safe; the steps block.
  */
 @Component(service = ApplicationData.class)
 public final class ApplicationData {
-    private final AtomicReference<@Nullable VolumeSnapshots> service = new AtomicReference<>();
-
-    /** Whether a snapshot of a namespace can be taken now. */
-    public enum Coverage {
-        COVERED,
-        /** The namespace is excluded, or uses no local volume. */
-        NOT_COVERED,
-        MODULE_STOPPED
-    }
+    private final AtomicReference<@Nullable Volumes> service = new AtomicReference<>();
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    public void bindSnapshots(VolumeSnapshots added) {
+    public void bindVolumes(Volumes added) {
         service.set(added);
     }
 
-    public void unbindSnapshots(VolumeSnapshots removed) {
+    public void unbindVolumes(Volumes removed) {
         service.compareAndSet(removed, null);
     }
 
-    /** Returns whether the volumes module is running. */
-    public boolean isAvailable() {
-        return service.get() != null;
+    /** Returns the current volumes, or none while the module is stopped. Use this only for display. */
+    public List<Volumes.Volume> knownVolumes() {
+        Volumes volumes = service.get();
+        return volumes == null ? List.of() : volumes.current();
     }
 
-    /** Returns the volumes module's service, or refuses with {@code STARTING}. */
-    public VolumeSnapshots requireSnapshots() throws RefusedException {
+    /** Returns the volumes module's service, or refuses with {@code application-volumes-unavailable}. */
+    public Volumes requireVolumes() throws RefusedException {
         return Optional.ofNullable(service.get())
-                .orElseThrow(() -> new RefusedException(Refusal.STARTING, "The volumes module is not running"));
-    }
-
-    /** Returns whether an upgrade starts with a snapshot, or why it does not. */
-    public Coverage coverage(ReleaseName release) throws IOException {
-        VolumeSnapshots snapshots = service.get();
-        if (snapshots == null) {
-            return Coverage.MODULE_STOPPED;
-        }
-        return snapshots.covers(release.namespace()) ? Coverage.COVERED : Coverage.NOT_COVERED;
+                .orElseThrow(() -> new RefusedException(
+                        ApplicationRefusals.VOLUMES_UNAVAILABLE, "The volumes module is not running"));
     }
 
     /** Performs {@link Phase#SNAPSHOT}. */
     public Outcome<Task> snapshot(Task task, StepAttempt attempt) throws IOException {
         Request request = task.request();
-        Optional<String> failure = requireSnapshots()
-                .take(request.snapshot(), task.release().namespace(), request.actor(), attempt::check);
+        Optional<String> failure =
+                requireVolumes().take(request.snapshot(), task.release().namespace(), request.actor(), attempt::check);
         if (failure.isPresent()) {
             return Outcome.failed("The snapshot before the upgrade failed. " + failure.get()
                     + ". To upgrade without one, exclude the namespace from snapshots");
@@ -74,14 +58,14 @@ public final class ApplicationData {
         return Outcome.next(task.at(Phase.APPLY));
     }
 
-    public VolumeSnapshots.Restore planRestore(Application application, String snapshot) throws IOException {
-        return requireSnapshots().planRestore(application.release().namespace(), snapshot, claims(application));
+    public Volumes.Restore planRestore(Application application, String snapshot) throws IOException {
+        return requireVolumes().planRestore(application.release().namespace(), snapshot, claims(application));
     }
 
     /** Performs {@link Phase#RESTORE}. */
     public Outcome<Task> restore(Task task, StepAttempt attempt) throws IOException {
         Request request = task.request();
-        Optional<String> failure = requireSnapshots()
+        Optional<String> failure = requireVolumes()
                 .restore(
                         request.id(),
                         task.release().namespace(),
@@ -94,7 +78,7 @@ public final class ApplicationData {
 
     /** Stops the restore of a failed rollback, and returns whether the data had already been restored. */
     public boolean cancelRestore(Task task, StepAttempt attempt) throws IOException {
-        return requireSnapshots()
+        return requireVolumes()
                 .cancelRestore(task.request().id(), task.release().namespace(), attempt::check);
     }
 

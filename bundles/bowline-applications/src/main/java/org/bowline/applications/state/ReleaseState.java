@@ -12,6 +12,7 @@ import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,11 +75,11 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
     /**
      * Returns the values of the current revision or, if there is none, those that were kept for the next installation.
      */
-    public Values values(Releases releases, KubernetesAccess kubernetes) throws IOException {
+    public Values values(Releases releases, KubernetesAccess kubernetes, List<Volume> volumes) throws IOException {
         if (current().isPresent()) {
             return releases.read(current().get()).values();
         }
-        return application.isGone(kubernetes.volumes()) ? Values.NONE : lastOperationValues(kubernetes);
+        return application.isGone(volumes) ? Values.NONE : lastOperationValues(kubernetes);
     }
 
     /** Returns the values of Bowline's last operation, without reading a revision. */

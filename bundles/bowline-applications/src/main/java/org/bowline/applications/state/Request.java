@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param fallback the revision to roll back to if the operation fails, or 0 if no revision was deployed
  * @param target the revision that a rollback applies, or 0
  * @param hooks whether an uninstallation runs the chart's hooks
- * @param erase the names of the volumes to erase after uninstalling
+ * @param erase the ids of the volumes to erase after uninstalling
  * @param snapshot the snapshot of the volumes that an upgrade takes or a rollback restores; empty if there is none
- * @param restoreTargets the confirmed host for each volume that a rollback restores, by the volume's name
+ * @param restoreTargets the confirmed host for each volume that a rollback restores, by the volume's id
  */
 public record Request(
         String id,

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.status.Cause.Rank;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.api.Volumes.Volume;
 
 /**
  * The cached Kubernetes objects, and what Bowline knows about the hosts.

@@ -215,7 +215,8 @@ record StatusBuilder(
 
     private List<ApplicationStatus.Volume> volumes() {
         return application.withClaims(current.rendered().claims().keySet()).volumes(cluster.volumes()).stream()
-                .map(volume -> new ApplicationStatus.Volume(volume.claimName(), volume.hostName(), volume.bytes()))
+                .map(volume -> new ApplicationStatus.Volume(
+                        volume.claimName(), volume.hostName(), volume.bytes().orElse(0L)))
                 .toList();
     }
 }

@@ -16,7 +16,6 @@ import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Task;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 
 /**
  * Decides which applications are listed and under which id, and derives their status. All methods are pure functions.
@@ -29,19 +28,17 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
     private static final Comparator<ReleaseName> ORDER =
             Comparator.comparing(ReleaseName::name).thenComparing(ReleaseName::namespace);
 
-    /**
-     * Returns the status of each application, sorted by name.
-     *
-     * @param volumes all volumes, including those that have been replaced
-     */
-    List<ApplicationStatus> derive(ClusterSnapshot cluster, List<Volume> volumes, LoadedRevisions loaded) {
+    /** Returns the status of each application, sorted by name. */
+    List<ApplicationStatus> derive(ClusterSnapshot cluster, LoadedRevisions loaded) {
         Map<ReleaseName, List<Stored>> installed =
                 Releases.byRelease(cluster.objects().secrets().all());
         Map<ReleaseName, Application> listed = new TreeMap<>(ORDER);
         installed.keySet().forEach(release -> listed.put(release, Application.of(clusterId, release)));
         for (Application application : records) {
             ReleaseName release = application.release();
-            if (installed.containsKey(release) || tasks.containsKey(release) || !application.isGone(volumes)) {
+            if (installed.containsKey(release)
+                    || tasks.containsKey(release)
+                    || !application.isGone(cluster.volumes())) {
                 listed.put(release, application);
             }
         }

@@ -16,15 +16,16 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.ObjectIndex;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -66,6 +67,7 @@ public final class StatusMonitor implements AutoCloseable {
     private final ApplicationSlice slice;
     private final ApplicationOperations operations;
     private final Releases releases;
+    private final ApplicationData data;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-applications-status", this::loadRevisions);
     private final Subscription watch;
     private volatile Seen lastSeen = new Seen(Optional.empty(), Set.of());
@@ -85,12 +87,14 @@ public final class StatusMonitor implements AutoCloseable {
             @Reference Group group,
             @Reference ApplicationSlice slice,
             @Reference ApplicationOperations operations,
-            @Reference Releases releases) {
+            @Reference Releases releases,
+            @Reference ApplicationData data) {
         this.kubernetes = kubernetes;
         this.group = group;
         this.slice = slice;
         this.operations = operations;
         this.releases = releases;
+        this.data = data;
         watch = kubernetes.watch(loop::wake);
         loop.start();
     }
@@ -170,11 +174,11 @@ public final class StatusMonitor implements AutoCloseable {
                 group.view().revision(),
                 objects,
                 kubernetes.nodes(),
-                kubernetes.volumes(),
+                data.knownVolumes(),
                 revisions);
         if (!inputs.equals(derivedFrom)) {
-            ClusterSnapshot cluster = new ClusterSnapshot(state, inputs.nodes(), kubernetes.currentVolumes());
-            derived = list(clusterId).derive(cluster, inputs.volumes(), inputs.revisions());
+            ClusterSnapshot cluster = new ClusterSnapshot(state, inputs.nodes(), inputs.volumes());
+            derived = list(clusterId).derive(cluster, inputs.revisions());
             derivedFrom = inputs;
         }
         return derived;

@@ -11,7 +11,6 @@ import static org.bowline.applications.Fixtures.succeeded;
 import static org.bowline.applications.Fixtures.volume;
 
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,34 +35,6 @@ class DataRulesTest {
                 metadata: {name: pv, creationTimestamp: '%d-01-01T00:00:00Z'}
                 spec: {local: {path: /data}, claimRef: {namespace: shop, name: data-db-0, uid: %s}}
                 """.formatted(year, claimUid));
-    }
-
-    @Test
-    void theNewestVolumeOfADeletedClaimIsReusedAtTheRequestedSize() {
-        PersistentVolume newest = boundTo("second", 2026);
-
-        assertThat(ClaimRules.toReuse(List.of(boundTo("first", 2025), newest), null))
-                .contains(newest);
-        assertThat(ClaimRules.reserved(newest, "5Gi").getSpec().getCapacity())
-                .containsEntry("storage", new Quantity("5Gi"));
-    }
-
-    @Test
-    void noVolumeIsReusedWhileAnotherIsInUseOrReserved() {
-        PersistentVolume current = boundTo("current", 2025);
-        PersistentVolume abandoned = boundTo("deleted", 2026);
-
-        assertThat(ClaimRules.toReuse(List.of(abandoned, current), "current")).isEmpty();
-        assertThat(ClaimRules.toReuse(List.of(abandoned, ClaimRules.reserved(current, "1Gi")), null))
-                .isEmpty();
-    }
-
-    @Test
-    void volumesOfOtherClaimsAreIgnored() {
-        List<PersistentVolume> volumes = List.of(boundTo("a", 2026), object(PersistentVolume.class, "spec: {}"));
-
-        assertThat(ClaimRules.byClaim(volumes, Set.of("other/data-db-#", "shop/data-db")))
-                .isEmpty();
     }
 
     @Test
@@ -97,13 +68,5 @@ class DataRulesTest {
                 .isEmpty();
         assertThat(IDLE.goneApplications(ClusterState.of(releaseSecret("shop", "shop", "deployed")), List.of()))
                 .isEmpty();
-    }
-
-    @Test
-    void theCapacityOfAnotherStorageClassIsNotChanged() {
-        PersistentVolume foreign = boundTo("deleted", 2026);
-        foreign.getSpec().setLocal(null);
-
-        assertThat(ClaimRules.reserved(foreign, "5Gi").getSpec().getCapacity()).isEmpty();
     }
 }

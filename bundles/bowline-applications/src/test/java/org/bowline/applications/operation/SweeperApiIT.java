@@ -48,7 +48,7 @@ class SweeperApiIT extends ModuleFixture {
             OperationData.of(Values.NONE, Map.of(), Map.of()).write(api, operation);
         }
         SERVER.awaitState(state -> OperationData.list(state).size() == 2);
-        Sweeper sweeper = new Sweeper(kubernetes, slice);
+        Sweeper sweeper = new Sweeper(kubernetes, slice, data);
 
         assertThat(sweeper.sweep(new Retention(Map.of(), slice.all()))).isTrue();
         assertThat(slice.all()).hasSize(1);
@@ -63,7 +63,7 @@ class SweeperApiIT extends ModuleFixture {
 
     @Test
     void theValuesOfAnOperationThatWasNeverCommittedAreDeleted() throws IOException {
-        Sweeper sweeper = new Sweeper(kubernetes, slice);
+        Sweeper sweeper = new Sweeper(kubernetes, slice, data);
         Retention unchanged = new Retention(Map.of(), List.of());
         sweeper.sweep(unchanged);
 
@@ -76,7 +76,15 @@ class SweeperApiIT extends ModuleFixture {
 
     private Cleanup cleanupOn(Group member) {
         return new Cleanup(
-                kubernetes, slice, operations, member, packages, content.catalog(), settings, () -> now.toNanos());
+                kubernetes,
+                slice,
+                operations,
+                member,
+                packages,
+                content.catalog(),
+                settings,
+                data,
+                () -> now.toNanos());
     }
 
     @Test

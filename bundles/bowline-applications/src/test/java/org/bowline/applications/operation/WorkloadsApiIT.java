@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.applications.Fixtures;
@@ -18,8 +17,8 @@ import org.bowline.applications.ModuleFixture;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.state.Task;
 import org.bowline.base.operation.StepAttempt;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -93,7 +92,7 @@ class WorkloadsApiIT extends ModuleFixture {
     void onlyTheApplicationsVolumesAreRetainedAndOnlyByARunningAttempt() throws IOException {
         provision("other", "other");
         Set<String> own = Set.of(provision("rows", "rows").claim());
-        Claims claims = new Claims(kubernetes);
+        Claims claims = new Claims(kubernetes, data);
 
         assertThatThrownBy(() -> claims.retainAll(ENDED)).hasMessage("ended");
         claims.retain(own, () -> {});
@@ -109,14 +108,14 @@ class WorkloadsApiIT extends ModuleFixture {
         String yaml = """
                 metadata: {name: rows, namespace: %s}
                 spec: {volumeName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
-                """.formatted(shop.namespace(), volume.name());
+                """.formatted(shop.namespace(), volume.id());
         var claim = api.resource(Fixtures.object(PersistentVolumeClaim.class, yaml));
         String uid = claim.create().getMetadata().getUid();
-        var bound = api.persistentVolumes().withName(volume.name());
+        var bound = api.persistentVolumes().withName(volume.id());
         bound.accept(live -> live.getSpec().getClaimRef().setUid(uid));
-        Claims claims = new Claims(kubernetes);
+        Claims claims = new Claims(kubernetes, data);
 
-        claims.rebind(Map.of(volume.claim(), "1Mi"), () -> {});
+        claims.rebind(Set.of(volume.claim()), () -> {});
         assertThatThrownBy(() -> claims.erase(volume, Actor.SYSTEM, ENDED)).hasMessage("ended");
 
         assertThat(bound.require().getSpec().getClaimRef().getUid()).isEqualTo(uid);

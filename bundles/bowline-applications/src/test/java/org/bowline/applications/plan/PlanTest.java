@@ -22,10 +22,9 @@ import org.bowline.api.plan.Plan;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.PackageRow.Signature;
-import org.bowline.applications.state.ApplicationData.Coverage;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Volume;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,7 +103,8 @@ class PlanTest {
     @Test
     void anApprovalToEraseCoversOneVolumeWhateverItsSize() {
         assertThat(erasing(volume("a", "rows")).fingerprint())
-                .isEqualTo(erasing(new Volume("a", "shop/rows", HOST, "b", MB)).fingerprint())
+                .isEqualTo(erasing(new Volume("a", "shop/rows", HOST, "b", Optional.of(1L << 20)))
+                        .fingerprint())
                 .isNotEqualTo(erasing(volume("restored", "rows")).fingerprint());
     }
 
@@ -220,11 +220,11 @@ class PlanTest {
         String claim = "{kind: PersistentVolumeClaim, metadata: {name: rows, namespace: shop-2}}";
         PlanBuilder upgrade = new PlanBuilder(Action.UPGRADE, INSTALLED, revision(DATABASE.formatted("db"), claim));
         upgrade.describeSnapshot(
-                Coverage.COVERED,
+                true,
                 List.of(
                         volume("a", "data-db-0"),
                         volume("b", "dropped"),
-                        new Volume("c", "shop-2/rows", HOST, "b", 1)));
+                        new Volume("c", "shop-2/rows", HOST, "b", Optional.of(1L))));
 
         assertThat(section(plan(upgrade), "Volumes")).containsExactly("data-db-0 snapshotted");
         assertThat(plan(upgrade).warnings())
@@ -236,23 +236,23 @@ class PlanTest {
 
     @Test
     void aMissingSnapshotMattersOnlyIfTheChartHasClaimsOrTheNamespaceHasVolumes() {
-        builder.describeSnapshot(Coverage.NOT_COVERED, List.of());
+        builder.describeSnapshot(false, List.of());
         assertThat(plan(builder).warnings()).hasSize(1);
 
         PlanBuilder withoutClaims = new PlanBuilder(Action.UPGRADE, INSTALLED, revision());
-        withoutClaims.describeSnapshot(Coverage.MODULE_STOPPED, List.of());
+        withoutClaims.describeSnapshot(false, List.of());
         Plan stateless = plan(withoutClaims);
         assertThat(stateless.warnings()).isEmpty();
         assertThat(stateless.missing()).isEmpty();
 
-        withoutClaims.describeSnapshot(Coverage.MODULE_STOPPED, List.of(volume("a", "of-an-operator")));
-        assertThat(plan(withoutClaims).missing()).hasSize(1);
+        withoutClaims.describeSnapshot(false, List.of(volume("a", "of-an-operator")));
+        assertThat(plan(withoutClaims).warnings()).hasSize(1);
         assertThat(plan(withoutClaims).fingerprint()).isNotEqualTo(stateless.fingerprint());
     }
 
     @Test
-    void aVolumeThatWasMeasuredOnlyAtItsCreationIsNotShownAsEmpty() {
-        Plan plan = erasing(new Volume("a", "shop/rows", HOST, "b", 0));
+    void aVolumeThatWasNotMeasuredIsNotShownAsEmpty() {
+        Plan plan = erasing(new Volume("a", "shop/rows", HOST, "b", Optional.empty()));
 
         assertThat(plan.changes()).extracting(Plan.Change::note).contains("unknown size on b");
     }

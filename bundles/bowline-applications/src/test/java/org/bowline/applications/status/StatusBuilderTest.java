@@ -255,7 +255,7 @@ class StatusBuilderTest {
         LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@shop", CHART), Map.of(unreadable, "Too large"));
 
         ApplicationStatus status = new StatusList("cluster", Map.of(), List.of())
-                .derive(cluster(), List.of(), loaded)
+                .derive(cluster(), loaded)
                 .get(0);
 
         assertThat(status.problems()).extracting(Reason::detail).containsExactly(problem);
@@ -265,7 +265,7 @@ class StatusBuilderTest {
     private List<String> list(Application... records) {
         LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@shop", CHART), Map.of());
         return new StatusList("cluster", Map.of(), List.of(records))
-                .derive(cluster(), cluster().volumes(), loaded).stream()
+                .derive(cluster(), loaded).stream()
                         .map(one -> one.id() + " " + one.health())
                         .toList();
     }
@@ -338,7 +338,7 @@ class StatusBuilderTest {
         objects.add(releaseSecret("default", "shop", "deployed"));
         LoadedRevisions loaded = new LoadedRevisions(Map.of("shop@default", revision()), Map.of());
 
-        assertThat(new StatusList("cluster", Map.of(), List.of()).derive(cluster(), List.of(), loaded))
+        assertThat(new StatusList("cluster", Map.of(), List.of()).derive(cluster(), loaded))
                 .extracting(ApplicationStatus::health)
                 .containsExactly(Health.HEALTHY);
     }

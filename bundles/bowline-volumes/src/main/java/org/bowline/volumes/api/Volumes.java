@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
-import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ConsumerType;
@@ -46,9 +45,6 @@ public interface Volumes {
      * not block.
      */
     List<Volume> current();
-
-    /** Registers a listener, which must not block. It is also called when {@link #current} has not changed. */
-    Subscription watch(Runnable changed);
 
     /**
      * Erases a volume whose claim has been deleted, and records that in the audit log. Its snapshots are kept.

@@ -1,6 +1,7 @@
 package org.bowline.applications;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -8,12 +9,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
-import org.bowline.driver.kubernetes.api.VolumeSnapshots;
+import org.bowline.volumes.api.Volumes;
+import org.bowline.volumes.control.ForeignVolumes;
 
-/** Snapshots of a volume whose data is one string. As in the real service, a repeated id has no further effect. */
-final class MemorySnapshots implements VolumeSnapshots {
+/**
+ * The fixture's volumes, and snapshots of a volume whose data is one string. As in the real service, a repeated id has
+ * no further effect.
+ */
+final class MemoryVolumes implements Volumes {
     volatile HostId target = Fixtures.HOST;
     volatile boolean excluded;
     volatile Predicate<String> plannedClaims = claim -> false;
@@ -22,6 +28,32 @@ final class MemorySnapshots implements VolumeSnapshots {
     final Map<String, String> snapshots = new ConcurrentHashMap<>();
 
     private final Set<String> restores = ConcurrentHashMap.newKeySet();
+    private final ModuleFixture site;
+
+    MemoryVolumes(ModuleFixture site) {
+        this.site = site;
+    }
+
+    @Override
+    public List<Volumes.Volume> current() {
+        return List.copyOf(site.volumes);
+    }
+
+    @Override
+    public void erase(String id, Actor actor) throws IOException {
+        RefusedException.throwIf(Optional.ofNullable(site.eraseRefusals.poll()));
+        site.volumes.removeIf(volume -> volume.id().equals(id));
+    }
+
+    @Override
+    public void retainForeign(Predicate<String> claims) throws IOException {
+        new ForeignVolumes(site.api).retain(claims);
+    }
+
+    @Override
+    public void reserveForeign(Predicate<String> claims) throws IOException {
+        new ForeignVolumes(site.api).reserve(claims);
+    }
 
     @Override
     public boolean covers(String namespace) {
@@ -29,8 +61,7 @@ final class MemorySnapshots implements VolumeSnapshots {
     }
 
     @Override
-    public Optional<String> take(String id, String namespace, Actor actor, VolumeSnapshots.Watcher watcher)
-            throws IOException {
+    public Optional<String> take(String id, String namespace, Actor actor, Volumes.Watcher watcher) throws IOException {
         if (failure.isEmpty()) {
             snapshots.putIfAbsent(id, data);
         }
@@ -55,7 +86,7 @@ final class MemorySnapshots implements VolumeSnapshots {
             String snapshot,
             Map<String, HostId> targets,
             Actor actor,
-            VolumeSnapshots.Watcher watcher)
+            Volumes.Watcher watcher)
             throws IOException {
         if (!targets.equals(Map.of("rows", target))) {
             return Optional.of("Another host was confirmed");
@@ -68,7 +99,7 @@ final class MemorySnapshots implements VolumeSnapshots {
     }
 
     @Override
-    public boolean cancelRestore(String id, String namespace, VolumeSnapshots.Watcher watcher) {
+    public boolean cancelRestore(String id, String namespace, Volumes.Watcher watcher) {
         return restores.contains(id);
     }
 }
