@@ -7,6 +7,7 @@ _bowline() {
     local -A options=(
 @options@
         [login]=--help [keygen]=--help [release]=--help [sign]=--help [show]=--help
+        [backup]="--help --key --output -o"
         [kubectl]=--help [helm]=--help
         [pack]="--arch --cni-version --containerd-version --coredns-version --etcd-version --from --helm-version --help
             --mirror --output --pause-version --runc-version -o"

@@ -35,6 +35,7 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
 
             Commands for Kubernetes:
               pack      Build an application package or a Kubernetes bundle (needs no agent)
+              backup    Verify a backup, or extract files from its volumes (needs no agent)
               kubectl   Run kubectl as the cluster's administrator (as root, on a control-plane node)
               helm      Run Helm in the same way
 

@@ -70,7 +70,7 @@ public final class Main {
     /** Release commands run in the client, because the publisher's key is stored on the client's machine. */
     private static boolean runsInClient(List<String> command) {
         return switch (command.isEmpty() ? "" : command.get(0)) {
-            case "keygen", "release", "sign", "deploy", "show", "inspect", "pack" -> true;
+            case "keygen", "release", "sign", "deploy", "show", "inspect", "pack", "backup" -> true;
             default -> false;
         };
     }

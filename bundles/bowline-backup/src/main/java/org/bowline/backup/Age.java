@@ -106,7 +106,7 @@ final class Age {
             throw new RefusedException(WRONG_KEY, "The backup was encrypted for another key", e);
         } catch (GeneralSecurityException
                 | RuntimeException e) { // Jagged throws various unchecked exceptions for malformed input
-            throw new RefusedException(Backups.BACKUP_INVALID, "The backup's header is damaged", e);
+            throw new RefusedException(BackupReader.INVALID, "The backup's header is damaged", e);
         }
     }
 

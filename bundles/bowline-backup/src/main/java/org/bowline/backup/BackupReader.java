@@ -16,18 +16,25 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Reads one backup. Invalid input is refused with {@code BACKUP_INVALID}. Not thread-safe. */
+/**
+ * Reads one backup. Invalid input is refused with {@link #INVALID}. {@link BackupFile} also uses it outside an agent.
+ * Not thread-safe.
+ */
 final class BackupReader implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(BackupReader.class);
+    static final RefusalType INVALID = RefusalType.of(
+            "backup-invalid",
+            400,
+            "The file is not a complete backup",
+            "Use an unmodified file written by site:backup or host:backup.");
+
     private static final int MAX_STATE_FILES = 10_000; // not counting the content store; a typical host has a few dozen
     private static final long RESERVE = 64 << 20; // bytes to leave free for the running agent
     private static final int MAX_MANIFEST_SIZE = 64 << 10; // bytes
@@ -46,20 +53,20 @@ final class BackupReader implements Closeable {
     }
 
     private static RefusedException invalid(String detail) {
-        return new RefusedException(Backups.BACKUP_INVALID, detail);
+        return new RefusedException(INVALID, detail);
     }
 
     private static <T> T reading(Step<T> step) throws IOException {
         try {
             return step.run();
         } catch (EOFException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "The backup is truncated", e);
+            throw new RefusedException(INVALID, "The backup is truncated", e);
         } catch (BoundedGzipInputStream.LimitException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "The backup contains " + e.getMessage(), e);
+            throw new RefusedException(INVALID, "The backup contains " + e.getMessage(), e);
         } catch (PayloadException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "The encrypted backup is damaged or truncated", e);
+            throw new RefusedException(INVALID, "The encrypted backup is damaged or truncated", e);
         } catch (ZipException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "The backup is damaged or is not a .tar.gz file", e);
+            throw new RefusedException(INVALID, "The backup is damaged or is not a .tar.gz file", e);
         }
     }
 
@@ -105,7 +112,6 @@ final class BackupReader implements Closeable {
                 throw invalid("%s is %d bytes long; the limit is %d".formatted(path, size, part.maxSize(name)));
             }
             if (!included) {
-                LOG.debug("Not restoring {} because its module excludes it", path);
                 reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
             } else if (disk.getUsableSpace() - RESERVE < size) {
                 throw new IOException("less than " + (RESERVE >> 20) + " MiB of disk space would remain");
@@ -138,9 +144,20 @@ final class BackupReader implements Closeable {
             }
             return intact;
         } catch (FileAlreadyExistsException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "The backup has conflicting entries for " + path, e);
+            throw new RefusedException(INVALID, "The backup has conflicting entries for " + path, e);
         } catch (InvalidPathException e) {
-            throw new RefusedException(Backups.BACKUP_INVALID, "This system cannot store a file named " + path, e);
+            throw new RefusedException(INVALID, "This system cannot store a file named " + path, e);
+        }
+    }
+
+    /** Passes the remaining files to a visitor, without the rules of their modules. */
+    void scan(BackupFile.Visitor visitor) throws IOException {
+        for (var next = reading(tar::next); next.isPresent(); next = reading(tar::next)) {
+            String path = next.get().path();
+            reading(() -> {
+                visitor.visit(path, tar.content());
+                return path;
+            });
         }
     }
 

@@ -60,11 +60,7 @@ public final class Backups {
     /** The number of leading bytes of a backup that {@link #plan} needs. */
     public static final int HEAD = 1 << 20;
 
-    static final RefusalType BACKUP_INVALID = RefusalType.of(
-            "backup-invalid",
-            400,
-            "The file is not a complete backup",
-            "Use an unmodified file written by site:backup or host:backup.");
+    static final RefusalType BACKUP_INVALID = BackupReader.INVALID;
     static final RefusalType ORIGINAL_RUNS = RefusalType.of(
             "original-runs",
             409,

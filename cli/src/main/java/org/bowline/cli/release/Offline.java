@@ -7,9 +7,13 @@ import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.ExitCode;
 import org.bowline.cli.OfflineCommand;
+import org.bowline.cli.backup.ReadBackup;
 import org.bowline.cli.pack.Pack;
 
-/** The commands that build releases and bundles. They run in the client, and only {@code deploy} needs an agent. */
+/**
+ * The commands that build releases and bundles, and read backups. They run in the client, and only {@code deploy} needs
+ * an agent.
+ */
 public final class Offline {
     private Offline() {}
 
@@ -24,6 +28,7 @@ public final class Offline {
         String name = words.isEmpty() ? "" : words.get(0);
         List<String> arguments = words.subList(Math.min(1, words.size()), words.size());
         OfflineCommand command = switch (name) {
+            case "backup" -> new ReadBackup();
             case "keygen" -> new Keygen();
             case "release" -> new BuildRelease();
             case "sign" -> new SignRelease();

@@ -34,6 +34,8 @@ record SiteRestoreSteps(ApplicationScenario test) {
                         "-c",
                         "age -d -i %s %s | tar -tz".formatted(file("key"), file("site.age"))))
                 .contains("etcd.db", "snapshots.json");
+        String backup = file("site.age") + " --key " + file("key");
+        assertThat(test.shell(host, "backup verify " + backup)).contains("site backup is intact", "guestbook/");
     }
 
     /** Returns the new virtual IP. */
