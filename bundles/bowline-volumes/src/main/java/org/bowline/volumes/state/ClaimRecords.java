@@ -1,10 +1,8 @@
 package org.bowline.volumes.state;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -17,7 +15,6 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
-import org.bowline.base.hash.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -42,10 +39,7 @@ public final class ClaimRecords {
 
     /** Returns the records, sorted by claim. */
     public List<ClaimRecord> all() {
-        return slice.all().values().stream()
-                .map(Entry::value)
-                .sorted(Comparator.comparing(ClaimRecord::claim))
-                .toList();
+        return slice.all().values().stream().map(Entry::value).toList();
     }
 
     /** Returns a value that is cheap to compare, and changes whenever a record does. */
@@ -55,12 +49,7 @@ public final class ClaimRecords {
 
     /** @param claim as {@code namespace/name} */
     public Optional<ClaimRecord> get(String claim) {
-        return slice.get(key(claim)).map(Entry::value);
-    }
-
-    /** A claim's name can have 317 characters, which is too long for a key. */
-    private static String key(String claim) {
-        return Sha256.hex(claim.getBytes(StandardCharsets.UTF_8));
+        return slice.get(claim).map(Entry::value);
     }
 
     /**
@@ -79,7 +68,7 @@ public final class ClaimRecords {
      */
     public void replace(@Nullable ClaimRecord expected, ClaimRecord next) throws IOException {
         group.commit(new Commit(
-                List.of(slice.put(key(next.claim()), next)), List.of(unchanged(next.claim(), expected)), Actor.SYSTEM));
+                List.of(slice.put(next.claim(), next)), List.of(unchanged(next.claim(), expected)), Actor.SYSTEM));
     }
 
     /**
@@ -101,18 +90,17 @@ public final class ClaimRecords {
             long requested = capacity.applyAsLong(item);
             long bytes = requested == 0 && previous != null ? previous.capacity() : requested;
             changes.add(slice.put(
-                    key(claim),
-                    ClaimRecord.after(previous, item.to(), nextGeneration(previous), bytes, Instant.now())));
+                    claim, ClaimRecord.after(previous, item.to(), nextGeneration(previous), bytes, Instant.now())));
             preconditions.add(unchanged(claim, previous));
         }
         return new Commit(changes, preconditions, Actor.SYSTEM);
     }
 
     private Precondition unchanged(String claim, @Nullable ClaimRecord expected) throws RefusedException {
-        Optional<Entry<ClaimRecord>> entry = slice.get(key(claim));
+        Optional<Entry<ClaimRecord>> entry = slice.get(claim);
         if (!entry.map(Entry::value).equals(Optional.ofNullable(expected))) {
             throw new RefusedException(Refusal.STALE_REVISION, "The volume of " + claim + " was changed concurrently");
         }
-        return entry.isPresent() ? slice.unchanged(key(claim), entry.get()) : slice.absent(key(claim));
+        return entry.isPresent() ? slice.unchanged(claim, entry.get()) : slice.absent(claim);
     }
 }
