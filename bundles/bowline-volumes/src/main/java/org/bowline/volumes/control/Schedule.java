@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
+import org.bowline.volumes.control.VolumeIndex.Fault;
+import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.node.OfferRules;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
@@ -24,9 +27,13 @@ record Schedule(ClusterVolumes cluster, Instant now) {
             return volumes.get(0).namespace();
         }
 
-        /** A host takes one snapshot at a time, and a namespace names one at a time. */
+        /**
+         * A host takes one snapshot at a time, and a namespace names one at a time. A host can invent an unrecorded
+         * volume in any namespace, so that must not delay other hosts.
+         */
         boolean conflictsWith(Task other) {
-            return namespace().equals(other.namespace()) || hosts().equals(other.hosts());
+            boolean recorded = trigger != Trigger.RECOVERED && other.trigger != Trigger.RECOVERED;
+            return (recorded && namespace().equals(other.namespace())) || hosts().equals(other.hosts());
         }
 
         private Set<HostId> hosts() {
@@ -50,8 +57,12 @@ record Schedule(ClusterVolumes cluster, Instant now) {
             }
         }
         for (Volume volume : cluster.volumes().all()) {
-            if (needsLastSnapshot(volume)) {
-                upcoming.add(new Upcoming(new Task(List.of(volume.source()), Trigger.RELEASED), Duration.ZERO));
+            if (volume.hasFiles() && isReadable(volume) && needsLastSnapshot(volume)) {
+                Trigger trigger = volume.use() == Use.UNRECORDED ? Trigger.RECOVERED : Trigger.RELEASED;
+                // A new volume is unused until its claim has been bound.
+                Duration delay = volume.use() == Use.UNUSED ? untilFirst(volume) : Duration.ZERO;
+                upcoming.add(new Upcoming(
+                        new Task(List.of(volume.source()), trigger), delay.isNegative() ? Duration.ZERO : delay));
             }
         }
         upcoming.sort(Comparator.comparing(Upcoming::delay));
@@ -61,7 +72,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
     /** All volumes of a namespace are snapshotted as soon as one is due, so that they can be restored together. */
     private Optional<Upcoming> nextPeriodic(String namespace) {
         List<Volume> volumes = cluster.volumes().in(namespace).stream()
-                .filter(volume -> volume.isBound() && isReachable(volume) && !awaitsBackup(volume.source()))
+                .filter(volume -> volume.isBound() && isReadable(volume) && !awaitsBackup(volume.source()))
                 .toList();
         Task task = new Task(volumes.stream().map(Volume::source).toList(), Trigger.SCHEDULED);
         Optional<Duration> earliest = volumes.stream().map(this::untilDue).min(Comparator.naturalOrder());
@@ -70,21 +81,35 @@ record Schedule(ClusterVolumes cluster, Instant now) {
 
     private Duration untilDue(Volume volume) {
         Optional<Snapshot> newest = cluster.snapshots().newest(volume.source());
-        if (newest.isPresent()) {
-            return cluster.policy().interval().minus(newest.get().age(now));
+        if (newest.isEmpty()) {
+            return untilFirst(volume);
         }
+        if (newest.get().trigger() == Trigger.RELEASED) {
+            return Duration.ZERO; // it is in use again, so that snapshot must not pass for its last state
+        }
+        return cluster.policy().interval().minus(newest.get().age(now));
+    }
+
+    private Duration untilFirst(Volume volume) {
         return FIRST_SNAPSHOT.minus(Duration.between(volume.created(), now).abs());
     }
 
     private boolean needsLastSnapshot(Volume volume) {
-        return volume.use() == VolumeIndex.Use.REPLACED
-                && volume.hasFiles()
-                && isReachable(volume)
-                && !cluster.snapshots().newestIs(volume.source(), Trigger.RELEASED);
+        Source source = volume.source();
+        boolean taken = cluster.snapshots().newestIs(source, Trigger.RELEASED);
+        return switch (volume.use()) {
+            case BOUND -> false;
+            case REPLACED -> !taken;
+            case UNUSED -> !taken && !awaitsBackup(source) && !cluster.policy().excludes(source.namespace());
+            case UNRECORDED ->
+                cluster.snapshots().ofUnrecorded(source).isEmpty()
+                        && !OfferRules.hasReachedLimit(source.host(), cluster.snapshots());
+        };
     }
 
-    private boolean isReachable(Volume volume) {
-        return cluster.copies().isReachable(volume.source().host());
+    private boolean isReadable(Volume volume) {
+        return volume.fault() == Fault.NONE
+                && cluster.copies().isReachable(volume.source().host());
     }
 
     private boolean awaitsBackup(Source volume) {
@@ -107,10 +132,15 @@ record Schedule(ClusterVolumes cluster, Instant now) {
     List<Source> restores(String namespace, Set<HostId> lost) {
         boolean automatic = cluster.policy().autoRestore().contains(namespace);
         List<Source> due = new ArrayList<>();
-        for (Source volume : cluster.volumes().bound(namespace)) {
-            boolean hasSnapshot = cluster.snapshots().newest(volume).isPresent();
-            if (awaitsBackup(volume) || (automatic && hasSnapshot && lost.contains(volume.host()))) {
-                due.add(volume);
+        for (Volume volume : cluster.volumes().in(namespace)) {
+            Source source = volume.source();
+            // The snapshots of a superseded volume are older than the data that a user has to choose from.
+            boolean restorable = volume.isBound()
+                    && volume.fault() != Fault.SUPERSEDED
+                    && cluster.snapshots().newest(source).isPresent();
+            if ((volume.isCurrent() && awaitsBackup(source))
+                    || (automatic && restorable && lost.contains(source.host()))) {
+                due.add(source);
             }
         }
         return due;

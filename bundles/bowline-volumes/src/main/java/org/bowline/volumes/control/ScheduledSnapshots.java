@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +15,10 @@ import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.volumes.control.Schedule.Task;
 import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,20 +71,26 @@ final class ScheduledSnapshots {
                 || running.keySet().stream().anyMatch(task::conflictsWith)) {
             return ReconcileLoop.IDLE;
         }
+        // The first attempt at a last snapshot also fails if the volume is being erased.
+        boolean reportFailure = task.trigger() == Trigger.SCHEDULED || attempts.containsKey(task);
         Backoff backoff = attempts.computeIfAbsent(task, key -> new Backoff(System::nanoTime, FIRST_RETRY, MAX_RETRY));
         if (backoff.isDue()) {
             // An attempt counts as failed while its task stays due, so a slow clock cannot cause endless snapshots.
             backoff.recordFailure();
-            Thread worker = new NamedThreads("bowline-snapshots-work").newThread(() -> run(task));
+            Thread worker = new NamedThreads("bowline-snapshots-work").newThread(() -> run(task, reportFailure));
             running.put(task, worker);
             worker.start();
         }
         return backoff.remaining();
     }
 
-    private void run(Task task) {
+    private void run(Task task, boolean reportFailure) {
         try {
-            take(task);
+            if (task.trigger() == Trigger.RECOVERED) {
+                takeUnrecorded(task.volumes().get(0));
+            } else {
+                take(task, reportFailure);
+            }
         } catch (IOException e) {
             LOG.info("Stopped the snapshot of {}: {}", task.namespace(), SnapshotRefusals.detail(e));
         } finally {
@@ -89,7 +99,18 @@ final class ScheduledSnapshots {
         }
     }
 
-    private void take(Task task) throws IOException {
+    /** Only its host vouches for the volume, so the result does not affect the status of the namespace. */
+    private void takeUnrecorded(Source volume) throws IOException {
+        if (catalog.index().ofUnrecorded(volume).isEmpty()) {
+            snapshotter.take(
+                    List.of(volume),
+                    SnapshotIndex.nameForUnrecorded(volume),
+                    Trigger.RECOVERED,
+                    () -> checkMayContinue(volume.namespace()));
+        }
+    }
+
+    private void take(Task task, boolean reportFailure) throws IOException {
         String namespace = task.namespace();
         try {
             String name = catalog.index().newName(namespace, Instant.now());
@@ -98,7 +119,9 @@ final class ScheduledSnapshots {
         } catch (IOException | RuntimeException e) {
             checkMayContinue(namespace); // an interruption is not a failure
             LOG.warn("Cannot take a snapshot of {}; will retry: {}", namespace, SnapshotRefusals.detail(e));
-            catalog.setFailure(namespace, "The last snapshot failed. " + SnapshotRefusals.detail(e));
+            if (reportFailure) {
+                catalog.setFailure(namespace, "The last snapshot failed. " + SnapshotRefusals.detail(e));
+            }
         }
     }
 

@@ -77,8 +77,9 @@ public final class Snapshotter {
         }
         List<String> names = volumes.stream().map(Source::volume).toList();
         // The pods of a released volume's claim already use another volume.
-        List<NodeTasks.ContainerHook> hooks =
-                trigger == Trigger.RELEASED ? List.of() : Pods.readHooks(kubernetes, volumes);
+        List<NodeTasks.ContainerHook> hooks = trigger == Trigger.RELEASED || trigger == Trigger.RECOVERED
+                ? List.of()
+                : Pods.readHooks(kubernetes, volumes);
         NodeTasks.Take request =
                 new NodeTasks.Take(names, hooks, cluster.policy().maxPause());
         Map<String, Snapshot.Contents> taken = tasks.take(host, name + names, request, watcher);
@@ -115,10 +116,11 @@ public final class Snapshotter {
     /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
     void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
         ClusterVolumes cluster = reader.cached();
+        // A host must not fill other disks with volumes that it has invented.
+        int copies = trigger == Trigger.RECOVERED ? 0 : cluster.policy().copies();
         catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
             if (catalog.index().named(volume, name).isEmpty()) {
-                List<HostId> holders = new ArrayList<>(
-                        cluster.copyTargets(volume, cluster.policy().copies()));
+                List<HostId> holders = new ArrayList<>(cluster.copyTargets(volume, copies));
                 holders.add(volume.host());
                 edit.add(name, trigger, volume, contents, holders);
             }

@@ -268,6 +268,9 @@ public final class NodeTasks implements ProtocolHandler {
                             base.map(Snapshot::root).orElse(null));
                 }
                 Map<String, Snapshot.Contents> contents = capture.run(hooks, request.maxPause());
+                if (!request.volumes().stream().map(volumes::data).allMatch(Files::isDirectory)) {
+                    throw new IOException("the volume was erased during its snapshot");
+                }
                 contents.values().forEach(one -> local.pin(one.root()));
                 return contents;
             }

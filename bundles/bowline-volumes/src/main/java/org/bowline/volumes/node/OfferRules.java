@@ -12,7 +12,7 @@ import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotIndex;
 
 /** Decides whether and how a snapshot that an untrusted host offers is listed. Pure functions. */
-final class OfferRules {
+public final class OfferRules {
     static final int MAX_RECOVERED = 1000; // for each host, because they never expire
 
     private static final String PREFIX = "recovered-"; // no other snapshot's name starts with this
@@ -36,7 +36,7 @@ final class OfferRules {
         return wellFormed && Sha256.hex(rootChunk).equals(offered.root().hex());
     }
 
-    static boolean hasReachedLimit(HostId host, SnapshotIndex index) {
+    public static boolean hasReachedLimit(HostId host, SnapshotIndex index) {
         return index.assignedTo(host).stream().filter(Snapshot::isRecovered).count() >= MAX_RECOVERED;
     }
 

@@ -86,6 +86,18 @@ public final class SnapshotIndex {
                 .findFirst();
     }
 
+    /** Returns the name of the one snapshot that is taken of a volume that only its host knows. */
+    public static String nameForUnrecorded(Source volume) {
+        return "recovered-" + volume.volume();
+    }
+
+    public Optional<Snapshot> ofUnrecorded(Source volume) {
+        String name = nameForUnrecorded(volume);
+        return ofClaim(volume.claim()).stream()
+                .filter(snapshot -> snapshot.name().equals(name))
+                .findFirst();
+    }
+
     public Optional<Snapshot> newest(Source volume) {
         return ofVolume(volume.volume()).stream().findFirst();
     }

@@ -62,11 +62,11 @@ class ScheduleTest {
     }
 
     @Test
-    void skipsExcludedUnreachableAndUnusedVolumes() {
+    void skipsExcludedAndUnreachableVolumes() {
         cluster.excluded.add("shop");
         cluster.addVolume("wiki/data", B, Use.BOUND);
         cluster.addVolume("wiki/data", B, Use.REPLACED);
-        cluster.addVolume("mail/data", C, Use.UNUSED);
+        cluster.addVolume("shop/unused", C, Use.UNUSED);
         cluster.agentDown.add(B);
 
         assertThat(schedule().snapshots()).isEmpty();
@@ -82,6 +82,52 @@ class ScheduleTest {
 
         cluster.add(old, RELEASED, 999, B);
         assertThat(schedule().snapshots()).isEmpty();
+    }
+
+    private void change(Use use, VolumeIndex.Fault fault) {
+        cluster.volumes.set(0, new VolumeIndex.Volume(cluster.data, use, NOW.minusSeconds(600), 1L, 1, fault));
+    }
+
+    @Test
+    void anUnusedVolumeGetsALastSnapshotAndAnotherAsSoonAsItIsUsedAgain() {
+        change(Use.UNUSED, VolumeIndex.Fault.NONE);
+        cluster.add(SCHEDULED, 2, A);
+        assertThat(schedule().snapshots()).containsExactly(in(0, RELEASED, cluster.data));
+        cluster.add(RELEASED, 1, A);
+        assertThat(schedule().snapshots()).isEmpty();
+
+        change(Use.BOUND, VolumeIndex.Fault.NONE);
+        assertThat(schedule().snapshots()).containsExactly(in(0, SCHEDULED, cluster.data));
+    }
+
+    @Test
+    void aSupersededVolumeIsNeitherSnapshottedNorRestoredAutomatically() {
+        change(Use.BOUND, VolumeIndex.Fault.SUPERSEDED);
+        cluster.autoRestore.add("shop");
+        cluster.add(SCHEDULED, 99, A, B);
+
+        assertThat(schedule().snapshots()).isEmpty();
+        assertThat(schedule().restores("shop", Set.of(A))).isEmpty();
+    }
+
+    @Test
+    void anUnrecordedVolumeGetsASnapshotThatDoesNotDelayItsNamespace() {
+        Source found = cluster.addVolume("shop/data", B, Use.UNRECORDED);
+        cluster.add(found, Trigger.RECOVERED, 9, B);
+        Schedule.Upcoming expected = in(0, Trigger.RECOVERED, found);
+
+        assertThat(schedule().snapshots()).contains(expected);
+        assertThat(expected.task().conflictsWith(in(0, SCHEDULED, cluster.data).task()))
+                .isFalse();
+    }
+
+    @Test
+    void anUnusedVolumeFromASiteBackupIsRestoredToo() {
+        change(Use.UNUSED, VolumeIndex.Fault.NONE);
+        cluster.add(BACKUP, 999, A);
+
+        assertThat(schedule().snapshots()).isEmpty();
+        assertThat(schedule().restores("shop", Set.of())).containsExactly(cluster.data);
     }
 
     @Test
