@@ -6,6 +6,8 @@ import {
   Chip,
   Choice,
   dateTime,
+  DialogButton,
+  Field,
   Link,
   Loading,
   Notice,
@@ -36,13 +38,10 @@ import type {
 
 const STATES: Record<Volume['state'], [Tone, string]> = {
   protected: ['good', 'Protected'],
-  pending: ['calm', 'First copy pending'],
   degraded: ['warn', 'Degraded'],
-  stale: ['warn', 'Copy too old'],
   unprotected: ['bad', 'Unprotected'],
   unavailable: ['bad', 'Unavailable'],
-  local: ['calm', 'Local snapshots only'],
-  excluded: ['calm', 'Excluded'],
+  unrecorded: ['warn', 'Unrecorded'],
   replaced: ['calm', 'Replaced'],
   unused: ['calm', 'Unused'],
   unknown: ['calm', 'Unknown'],
@@ -54,7 +53,7 @@ const TRIGGERS: Record<SnapshotRow['trigger'], string> = {
   'before-upgrade': 'Before an upgrade',
   transfer: 'For a restore, move or backup',
   backup: 'From a site backup',
-  released: 'Last state of a replaced volume',
+  released: 'Last state of a volume',
   recovered: 'Recovered after a takeover',
 };
 
@@ -62,7 +61,7 @@ const PAGE_SIZE = 15;
 
 /** A change that needs confirmation. The target is a namespace, or `namespace/claim`. */
 interface Change {
-  action: 'Restore' | 'Move' | 'Delete';
+  action: 'Restore' | 'Move' | 'Reset' | 'Delete';
   target: string;
   snapshot?: string;
 }
@@ -101,21 +100,21 @@ function VolumesPage() {
           <Notice kind="warn">{`${sentence(problem.detail)} ${problem.fix}`}</Notice>
         ))}
         {!volumes && !failed && <Loading text="Reading the volumes" />}
-        {volumes && all.length === 0 && <p>No application has a volume.</p>}
+        {volumes && all.length === 0 && <p>There are no volumes.</p>}
         {volumes && all.length > 0 && (
           <dl class="facts">
             <StatusAge status={volumes} stale={stale} />
           </dl>
         )}
         {all.length > 0 && (
-          <Table label="Volumes" columns={['Claim', 'Node', 'State', 'Newest copy']} actions>
+          <Table label="Volumes" columns={['Claim', 'Node', 'Size', 'State', 'Newest copy']} actions>
             {all.map((volume) => (
-              <VolumeRow key={volume.volume} page={page} volume={volume} />
+              <VolumeRow key={`${volume.hostName} ${volume.volume}`} page={page} volume={volume} />
             ))}
           </Table>
         )}
       </Card>
-      {snapshots && snapshots.items.length > 0 && <Snapshots page={page} all={snapshots.items} />}
+      {snapshots && snapshots.items.length > 0 && <Snapshots page={page} all={snapshots.items} volumes={all} />}
       {change && <ChangeDialog page={page} change={change} onClose={() => open(null)} />}
     </>
   );
@@ -130,65 +129,98 @@ function Progress({ id }: { id: string }) {
   return <Notice kind="info">{`${title}: ${status === 'completed' ? 'completed' : 'in progress'}.`}</Notice>;
 }
 
+const isCurrent = (volume: Volume) => volume.state !== 'replaced' && volume.state !== 'unrecorded';
+
 function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
   const { claim, newest, state } = volume;
   const [tone, text] = STATES[page.stale ? 'unknown' : state];
-  const running = volume.activity ? 'An operation is running.' : null;
-  const notOperator = useRole('operator') ?? running;
-  const blocked = useRole('deployer') ?? running;
-  const path = `/volumes/${namespaceOf(claim)}/snapshots`;
-  const [busy, failed, take] = useAction(() => post<VolumeOperation>(path).then(page.started));
-  const inUse = !['replaced', 'unused', 'unknown'].includes(state);
+  const why = (isCurrent(volume) && volume.activity) || volume.note;
+  const size = typeof volume.bytes === 'number' ? bytes(volume.bytes) : 'Unknown';
   return (
     <tr>
       <th scope="row">
         {claim}
-        <small>{volume.bytes ? bytes(volume.bytes) : 'Unknown size'}</small>
-        <ProblemNotice problem={failed} />
+        <small>{volume.volume}</small>
       </th>
       <td data-label="Node">{volume.hostName}</td>
+      <td data-label="Size">
+        {size}
+        {volume.capacity > 0 && <span class="cell-why">of {bytes(volume.capacity)}</span>}
+      </td>
       <td data-label="State">
-        <Chip tone={tone} text={text} />
-        {inUse && volume.activity && <span class="cell-why">{sentence(volume.activity)}</span>}
-        {state === 'replaced' && <span class="cell-why">Kept until you delete it on the Cluster page.</span>}
+        <Chip tone={volume.note ? 'calm' : tone} text={text} />
+        {why && <span class="cell-why">{sentence(why)}</span>}
       </td>
       <td data-label="Newest copy">
         {newest ? ago(newest.time) : state === 'unknown' ? 'Unknown' : 'None'}
         {newest && <span class="cell-why">on {newest.copies.join(', ')}</span>}
       </td>
-      <td class="end" style={{ whiteSpace: 'nowrap' }}>
-        {inUse && state !== 'unavailable' && (
-          <Button label={`Snapshot ${claim}`} busy={busy} reason={notOperator} onClick={take}>
-            Snapshot
-          </Button>
-        )}{' '}
-        {(state === 'unavailable' || state === 'replaced') && (
-          <Button
-            kind={inUse ? 'primary' : undefined}
-            label={`Restore ${claim} of ${volume.hostName}`}
-            reason={blocked ?? (newest ? null : 'No reachable host has a snapshot of this volume.')}
-            onClick={() => page.open({ action: 'Restore', target: claim, snapshot: newest?.name })}
-          >
-            Restore
-          </Button>
-        )}{' '}
-        {inUse && (
-          <Button label={`Move ${claim}`} reason={blocked} onClick={() => page.open({ action: 'Move', target: claim })}>
-            Move
-          </Button>
-        )}
-      </td>
+      <td class="end">{state !== 'unknown' && <VolumeActions page={page} volume={volume} />}</td>
     </tr>
   );
 }
 
-function Snapshots({ page, all }: { page: Page; all: SnapshotRow[] }) {
+function VolumeActions({ page, volume }: { page: Page; volume: Volume }) {
+  const { claim, newest, state } = volume;
+  const running = volume.activity ? 'An operation is running.' : null;
+  const notOperator = useRole('operator') ?? running;
+  const blocked = useRole('deployer') ?? running;
+  const path = `/volumes/${namespaceOf(claim)}`;
+  const [busy, failed, take] = useAction(() => post<VolumeOperation>(`${path}/snapshots`).then(page.started));
+  const inUse = ['protected', 'degraded', 'unprotected'].includes(state);
+  const button = (action: Change['action']) => (
+    <Button label={`${action} ${claim}`} reason={blocked} onClick={() => page.open({ action, target: claim })}>
+      {action}
+    </Button>
+  );
+  return (
+    <>
+      {inUse ? (
+        <Button label={`Snapshot ${claim}`} busy={busy} reason={notOperator} onClick={take}>
+          Snapshot
+        </Button>
+      ) : (
+        <Button
+          kind={state === 'unavailable' ? 'primary' : undefined}
+          label={`Restore ${claim} of ${volume.hostName}`}
+          reason={blocked ?? (newest ? null : 'No reachable host has a snapshot of this volume.')}
+          onClick={() => page.open({ action: 'Restore', target: claim, snapshot: newest?.name })}
+        >
+          Restore
+        </Button>
+      )}{' '}
+      {isCurrent(volume) && button('Move')} {isCurrent(volume) && button('Reset')}{' '}
+      {!inUse && (
+        <DialogButton
+          label={`Delete the volume of ${claim} on ${volume.hostName}`}
+          reason={blocked}
+          dialog={(close) => (
+            <PlanConfirm
+              danger
+              method="DELETE"
+              path={`${path}/volumes/${volume.volume}`}
+              phraseField="confirm"
+              after={page.started}
+              onClose={close}
+            />
+          )}
+        >
+          Delete
+        </DialogButton>
+      )}
+      <ProblemNotice problem={failed} />
+    </>
+  );
+}
+
+function Snapshots({ page, all, volumes }: { page: Page; all: SnapshotRow[]; volumes: Volume[] }) {
   const claims: Record<string, string> = {};
   all.forEach((one) => (claims[one.claim] = one.claim));
   const [picked, pick] = useState(all[0].claim);
   const [limit, setLimit] = useState(PAGE_SIZE);
   const claim = claims[picked] ?? all[0].claim;
   const rows = all.filter((one) => one.claim === claim);
+  const current = volumes.find((one) => one.claim === claim && isCurrent(one))?.volume;
   const blocked = useRole('deployer');
   const button = (action: Change['action'], snapshot: string) => (
     <Button
@@ -202,7 +234,7 @@ function Snapshots({ page, all }: { page: Page; all: SnapshotRow[] }) {
   return (
     <Card title="Snapshots">
       <Choice label="Claim" value={claim} options={claims} onPick={pick} />
-      <Table label="Snapshots" columns={['Time', 'Reason', 'Size', 'Stored on']} actions>
+      <Table label="Snapshots" columns={['Time', 'Reason', 'Volume', 'Size', 'Stored on']} actions>
         {rows.slice(0, limit).map((one) => (
           <tr key={one.name}>
             <th scope="row">
@@ -210,6 +242,10 @@ function Snapshots({ page, all }: { page: Page; all: SnapshotRow[] }) {
               <small>{one.name}</small>
             </th>
             <td data-label="Reason">{TRIGGERS[one.trigger]}</td>
+            <td data-label="Volume">
+              {one.volume === current ? 'Current' : one.volume}
+              {one.application && <span class="cell-why">{one.application}</span>}
+            </td>
             <td data-label="Size">{bytes(one.bytes)}</td>
             <td data-label="Stored on">{one.copies.join(', ') || 'No reachable host'}</td>
             <td class="end" style={{ whiteSpace: 'nowrap' }}>
@@ -227,11 +263,12 @@ function ChangeDialog({ page, change, onClose }: { page: Page; change: Change; o
   const { action, target, snapshot } = change;
   const [namespace, claim] = target.split('/');
   const [node, setNode] = useState('');
+  const [newClaim, setNewClaim] = useState('');
   const nodes: Record<string, string> = { '': 'Choose automatically' };
   useAgent().hosts?.forEach((host) => (nodes[host.name] = host.name));
   const deleting = action === 'Delete';
   const path = `/volumes/${namespace}/${deleting ? `snapshots/${snapshot}` : action.toLowerCase()}`;
-  const body = deleting ? undefined : { claim, snapshot, node };
+  const body = deleting ? undefined : { claim, snapshot, node, as: newClaim.trim() || undefined };
   return (
     <PlanConfirm
       title={deleting ? `Delete the snapshot ${snapshot}?` : `${action} ${target}?`}
@@ -239,10 +276,14 @@ function ChangeDialog({ page, change, onClose }: { page: Page; change: Change; o
       method={deleting ? 'DELETE' : 'POST'}
       path={path}
       body={body}
+      typed={newClaim !== ''}
       after={page.started}
       onClose={onClose}
     >
       {!deleting && <Choice label="Node" value={node} options={nodes} onPick={setNode} />}
+      {action === 'Restore' && (
+        <Field label="Restore into a new claim (optional)" value={newClaim} onInput={setNewClaim} />
+      )}
     </PlanConfirm>
   );
 }
@@ -258,13 +299,18 @@ const HELP = {
     'volume:snapshot NAMESPACE': 'Take a snapshot now',
     'volume:restore NAMESPACE': 'Restore a snapshot',
     'volume:move NAMESPACE': 'Move volumes to another node',
+    'volume:reset NAMESPACE/CLAIM': 'Give a claim an empty volume',
+    'volume:delete ID': 'Erase a volume that is not in use',
   },
 };
 
 export default {
   pages: [{ order: 46, path: '/volumes', title: 'Volumes', icon: 'table', component: VolumesPage, help: HELP }],
   auditTitles: {
+    'volume.delete': 'Volume deletion',
     'volume.move': 'Volume move',
+    'volume.rebind': 'Volume rebinding',
+    'volume.reset': 'Volume reset',
     'volume.restore': 'Volume restore',
     'volume.snapshot': 'Volume snapshot',
     'volume.snapshot-delete': 'Snapshot deletion',

@@ -182,9 +182,8 @@ class RemoteShellSlowIT {
         laptop.json(5, "alpha", "cluster:upgrade web.tar -y");
         laptop.json(5, "alpha", "cluster:rollback -y");
         laptop.json(2, "alpha", "cluster:configure colour=red -y");
-        assertThat(sameAsRest("kubernetes:volumes", "/kubernetes/volumes").has("items"))
-                .isTrue();
-        laptop.on(4, "alpha", "kubernetes:volume-delete", "missing", "--confirm", "shop/data");
+
+        laptop.on(4, "alpha", "volume:delete", "missing", "--confirm", "shop/data");
         assertThat(laptop.on(5, "alpha", "kubernetes:status").errors()).contains("no Kubernetes cluster");
         assertThat(sameAsRest("app:list", "/applications").path("items")).isEmpty();
         assertThat(sameAsRest("app:packages", "/application-packages").path("items"))
@@ -271,8 +270,7 @@ class RemoteShellSlowIT {
                 .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
                 .map(help -> help.strip().split("\\s")[0])
                 // The other commands of these scopes print nothing without a Kubernetes cluster.
-                .filter(command ->
-                        !command.matches("(kubernetes|app):(?!volumes|list|packages).*|volume:(?!list|snapshots).*"))
+                .filter(command -> !command.matches("(kubernetes|app):(?!list|packages).*|volume:(?!list|snapshots).*"))
                 .filter(command ->
                         !command.equals("site:restore")) // needs a local key file, and prints the plan of host:restore
                 .toList();

@@ -26,61 +26,145 @@ import org.bowline.volumes.state.Snapshot.Trigger;
 record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String failure, Instant now) {
     private static final Duration FIRST_COPY = Duration.ofMinutes(5);
 
+    private record Verdict(State state, String note, Optional<Reason> problem) {
+        static Verdict expected(State state, String note) {
+            return new Verdict(state, note, Optional.empty());
+        }
+
+        static Verdict problem(State state, String detail, String fix) {
+            return new Verdict(state, "", Optional.of(new Reason(detail, fix)));
+        }
+    }
+
     VolumeStatus status(String activity) {
+        Verdict verdict = switch (volume.use()) {
+            case BOUND -> unavailability().orElseGet(this::protection);
+            case UNUSED -> unavailability().orElseGet(this::unused);
+            case REPLACED -> Verdict.expected(State.REPLACED, "Kept until you delete it");
+            case UNRECORDED -> unrecorded();
+        };
+        return status(verdict, newest(), activity);
+    }
+
+    /** Returns the status while the Kubernetes API cannot confirm which claims exist. */
+    VolumeStatus unconfirmed(Reason cause) {
+        if (!volume.isCurrent()) {
+            return status("");
+        }
+        String detail = "The protection of the volume " + volume.source().claim() + " is unknown. " + cause.detail();
+        return status(Verdict.problem(State.UNKNOWN, detail, cause.fix()), Optional.empty(), "");
+    }
+
+    private VolumeStatus status(Verdict verdict, Optional<Snapshot> newest, String activity) {
         Source source = volume.source();
-        State state = state();
-        Optional<SnapshotRow> newest = newestWithCopies(1)
-                .filter(snapshot -> state != State.REPLACED || snapshot.trigger() == Trigger.RELEASED)
-                .map(snapshot -> SnapshotRow.of(snapshot, holders(snapshot), cluster::name));
         return new VolumeStatus(
                 source.claim(),
                 source.volume(),
-                cluster.name(source.host()),
+                hostName(),
                 bytes(),
-                state,
-                newest,
-                problem(state),
+                volume.capacity(),
+                verdict.state(),
+                verdict.note(),
+                newest.map(snapshot -> SnapshotRow.of(snapshot, holders(snapshot), cluster::name)),
+                verdict.problem(),
                 activity);
     }
 
-    private State state() {
+    private Optional<Snapshot> newest() {
+        return switch (volume.use()) {
+            case BOUND, UNUSED -> newestWithCopies(1);
+            case REPLACED -> newestWithCopies(1).filter(snapshot -> snapshot.trigger() == Trigger.RELEASED);
+            case UNRECORDED -> cluster.snapshots().ofUnrecorded(volume.source()).filter(cluster.copies()::isAvailable);
+        };
+    }
+
+    private Optional<Verdict> unavailability() {
+        if (awaitsBackup()) {
+            return unavailable("is unavailable", "Wait until the volume has been restored from the site backup.");
+        }
+        String claim = volume.source().claim();
+        return switch (volume.fault()) {
+            case MISSING -> unavailable("has lost its files", howToReplaceFiles());
+            case SUPERSEDED ->
+                unavailable(
+                        "was replaced by a volume that this group has no record of",
+                        "Bring back the hosts that are offline. Then choose the data to use from volume:snapshots, and run volume:restore "
+                                + claim + " --snapshot NAME.");
+            case MISBOUND ->
+                unavailable(
+                        "is not in use, because its claim refers to an earlier volume",
+                        "Wait until the claim has been bound again; see op:list.");
+            case NONE ->
+                volume.isBound() && cluster.isGone(volume.source().host())
+                        ? unavailable("is unavailable", howToRecover())
+                        : Optional.empty();
+        };
+    }
+
+    private Optional<Verdict> unavailable(String condition, String fix) {
+        return Optional.of(Verdict.problem(State.UNAVAILABLE, describe("on " + hostName() + " " + condition), fix));
+    }
+
+    private Verdict protection() {
         Policy policy = cluster.policy();
-        if (!volume.isBound()) {
-            return volume.use() == VolumeIndex.Use.REPLACED ? State.REPLACED : State.UNUSED;
-        }
-        if (cluster.isGone(volume.source().host()) || awaitsBackup()) {
-            return State.UNAVAILABLE;
-        }
         if (policy.excludes(volume.source().namespace())) {
-            return State.EXCLUDED;
+            return Verdict.expected(State.UNPROTECTED, "The settings exclude this namespace");
         }
         if (newestWithCopies(1).isEmpty()) {
             boolean isNew = Duration.between(volume.created(), now).abs().compareTo(FIRST_COPY) < 0;
-            return isNew && failure.isEmpty() && !needsNode() ? State.PENDING : State.UNPROTECTED;
+            return isNew && failure.isEmpty() && !needsNode()
+                    ? Verdict.expected(State.UNPROTECTED, "The first copy is pending")
+                    : Verdict.problem(State.UNPROTECTED, describe("is unprotected"), howToProtect());
         }
         if (!hasRecentCopies(1)) {
-            return State.STALE;
+            return Verdict.problem(State.UNPROTECTED, describe("has no recent copy"), howToProtect());
         }
         int possibleCopies = Math.min(policy.copies(), cluster.nodes().size() - 1);
         if (!failure.isEmpty() || !hasRecentCopies(possibleCopies)) {
-            return State.DEGRADED;
+            return Verdict.problem(State.DEGRADED, describe("is not fully protected"), howToProtect());
         }
-        return policy.copies() == 0 ? State.LOCAL : State.PROTECTED;
+        return policy.copies() == 0
+                ? Verdict.expected(State.UNPROTECTED, "The settings ask for local snapshots only")
+                : Verdict.expected(State.PROTECTED, "");
     }
 
-    private long bytes() {
-        Long reported = volume.bytes();
-        if (reported != null) {
-            return reported;
+    private Verdict unused() {
+        if (!failure.isEmpty() && !cluster.snapshots().newestIs(volume.source(), Trigger.RELEASED)) {
+            return Verdict.problem(
+                    State.UNUSED,
+                    describe("has no snapshot of its last state"),
+                    "Check " + hostName() + " and its free disk space. The snapshot is retried automatically.");
         }
-        return cluster.snapshots()
-                .newest(volume.source())
-                .map(snapshot -> snapshot.contents().bytes())
-                .orElse(0L);
+        return Verdict.expected(State.UNUSED, "A new claim with this name gets this data");
+    }
+
+    private Verdict unrecorded() {
+        Source source = volume.source();
+        String toUse = newest().map(
+                        snapshot -> "run volume:restore " + source.claim() + " --snapshot " + snapshot.name())
+                .orElse("wait for its snapshot, and restore that");
+        return Verdict.problem(
+                State.UNRECORDED,
+                hostName() + " has a volume of " + source.claim()
+                        + " that this group has no record of. It may contain newer data",
+                "To use its data, " + toUse + ". Once you no longer need it, run volume:delete " + source.volume()
+                        + ".");
+    }
+
+    private String hostName() {
+        return cluster.name(volume.source().host());
+    }
+
+    private Optional<Long> bytes() {
+        return Optional.ofNullable(volume.bytes())
+                .or(() -> cluster.snapshots()
+                        .newest(volume.source())
+                        .map(snapshot -> snapshot.contents().bytes()));
     }
 
     private List<HostId> holders(Snapshot snapshot) {
-        boolean ownHostCounts = cluster.policy().copies() == 0 || !volume.isBound();
+        boolean ownHostCounts =
+                cluster.policy().copies() == 0 || !volume.isBound() || volume.fault() == VolumeIndex.Fault.MISSING;
         return ownHostCounts ? cluster.copies().of(snapshot) : cluster.copies().elsewhere(snapshot);
     }
 
@@ -102,17 +186,6 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
 
     private boolean needsNode() {
         return cluster.nodes().size() == 1 && cluster.policy().copies() > 0;
-    }
-
-    private Optional<Reason> problem(State state) {
-        String host = cluster.name(volume.source().host());
-        return switch (state) {
-            case UNAVAILABLE -> Optional.of(new Reason(describe("on " + host + " is unavailable"), howToRecover()));
-            case UNPROTECTED -> Optional.of(new Reason(describe("is unprotected"), howToProtect()));
-            case STALE -> Optional.of(new Reason(describe("has no recent copy"), howToProtect()));
-            case DEGRADED -> Optional.of(new Reason(describe("is not fully protected"), howToProtect()));
-            default -> Optional.empty();
-        };
     }
 
     private String describe(String condition) {
@@ -153,11 +226,18 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                 && cluster.snapshots().assignedTo(host).stream().anyMatch(Snapshot::isRecovered);
     }
 
+    private String howToReplaceFiles() {
+        String claim = volume.source().claim();
+        return "Check that the disk with the volumes is mounted. If the files are lost, "
+                + (newestWithCopies(1).isPresent()
+                        ? "run volume:restore " + claim
+                        : "start without them with volume:reset " + claim)
+                + ".";
+    }
+
     private String howToRecover() {
         String claim = volume.source().claim();
-        if (awaitsBackup()) {
-            return "Wait until the volume has been restored from the site backup.";
-        }
+
         if (cluster.copies().isReachable(volume.source().host())) {
             return "Add the host to the cluster again, or run volume:move " + claim + ".";
         }

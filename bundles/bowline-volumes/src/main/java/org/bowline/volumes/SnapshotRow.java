@@ -3,8 +3,10 @@ package org.bowline.volumes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.bowline.api.identity.HostId;
+import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.state.Snapshot;
 
 /**
@@ -12,6 +14,8 @@ import org.bowline.volumes.state.Snapshot;
  *
  * @param name shared by the snapshots that were taken together in a namespace
  * @param claim as {@code namespace/name}
+ * @param volume the id of the volume, which may since have been replaced or erased
+ * @param application the application, version and revision that wrote the data, if known
  * @param bytes the total size of the files
  * @param pauseMillis how long the pods were paused
  * @param copies the names of the reachable hosts that have the whole snapshot
@@ -19,6 +23,8 @@ import org.bowline.volumes.state.Snapshot;
 public record SnapshotRow(
         String name,
         String claim,
+        String volume,
+        Optional<String> application,
         Snapshot.Trigger trigger,
         Instant time,
         long bytes,
@@ -28,6 +34,8 @@ public record SnapshotRow(
         return new SnapshotRow(
                 snapshot.name(),
                 snapshot.source().claim(),
+                snapshot.source().volume(),
+                snapshot.origin().map(Origin::describe),
                 snapshot.trigger(),
                 snapshot.time().truncatedTo(ChronoUnit.SECONDS),
                 snapshot.contents().bytes(),

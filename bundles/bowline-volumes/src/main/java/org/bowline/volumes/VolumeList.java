@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster's volumes, sorted by claim. A claim's current volume precedes its earlier ones.
+ * The volumes of all hosts, sorted by claim. A claim's current volume precedes its earlier ones.
  *
  * @param ageSeconds the time since the Kubernetes API last confirmed this state; empty if it never has
  */

@@ -3,14 +3,13 @@ package org.bowline.volumes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -22,7 +21,6 @@ import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.ClusterVolumes;
-import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -34,12 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the protection of the volumes on a control-plane node, from the informer cache. Thread-safe and non-blocking.
+ * Reports the state of the volumes on a control-plane node, or on any host without a cluster. Thread-safe and
+ * non-blocking.
  */
 @Component(service = {VolumeMonitor.class, SiteCheck.class, MetricSource.class})
 public final class VolumeMonitor implements SiteCheck, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeMonitor.class);
     private static final Duration REUSE = Duration.ofSeconds(30); // copies become too old without any event
+    private static final Set<State> NOT_IN_USE = Set.of(State.UNUSED, State.REPLACED, State.UNRECORDED);
 
     private final KubernetesAccess kubernetes;
     private final Group group;
@@ -72,14 +72,14 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
     }
 
     /**
-     * Returns the cluster's volumes. Their state is unknown while the cache is missing or stale.
+     * Returns the volumes of all hosts. Their state is unknown while the cache is missing or stale.
      *
      * @throws RefusedException {@code USE_THE_LEADER} if the group has a cluster, and this is not a control-plane node
      */
     public VolumeList volumes() throws RefusedException {
         Optional<Long> age = Optional.empty();
         if (!reader.hasCluster()) {
-            return new VolumeList(List.of(), age);
+            return new VolumeList(reader.recorded().all().isEmpty() ? List.of() : assess(reader.withoutCluster()), age);
         }
         try {
             age = Optional.of(kubernetes.state().age().toSeconds());
@@ -88,12 +88,7 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
             if (e instanceof RefusedException refused && refused.reason().is(Refusal.USE_THE_LEADER)) {
                 throw refused;
             }
-            return new VolumeList(
-                    reader.recorded().all().stream()
-                            .map(volume -> unknown(volume, e))
-                            .sorted(Comparator.comparing(VolumeStatus::claim))
-                            .toList(),
-                    age);
+            return new VolumeList(unconfirmed(e), age);
         }
     }
 
@@ -109,88 +104,85 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
     }
 
     private List<VolumeStatus> assess(ClusterVolumes cluster) {
-        List<VolumeStatus> all = new ArrayList<>();
-        for (VolumeIndex.Volume volume : cluster.volumes().all()) {
-            if (volume.isBound() || volume.hasFiles()) {
-                String namespace = volume.source().namespace();
-                String activity = jobs.running(namespace)
-                        .map(run -> run.state().activity())
-                        .orElse("");
-                all.add(new Protection(cluster, volume, catalog.failure(namespace), Instant.now()).status(activity));
-            }
-        }
-        all.sort(Comparator.comparing(VolumeStatus::claim).thenComparing(VolumeStatus::state));
-        return List.copyOf(all);
+        return list(cluster, one -> one.status(activity(one.volume().source().namespace())));
     }
 
-    private VolumeStatus unknown(VolumeIndex.Volume volume, IOException cause) {
+    private String activity(String namespace) {
+        return jobs.running(namespace).map(run -> run.state().activity()).orElse("");
+    }
+
+    private List<VolumeStatus> unconfirmed(IOException cause) throws RefusedException {
         String fix =
                 cause instanceof RefusedException refused ? refused.reason().fix() : "Check the Cluster page.";
-        Reason problem = new Reason(
-                "The protection of the volume " + volume.source().claim() + " is unknown. "
-                        + SnapshotRefusals.detail(cause),
-                fix);
-        return new VolumeStatus(
-                volume.source().claim(),
-                volume.source().volume(),
-                group.view().name(volume.source().host()),
-                Objects.requireNonNullElse(volume.bytes(), 0L),
-                State.UNKNOWN,
-                Optional.empty(),
-                Optional.of(problem),
-                "");
+        Reason reason = new Reason(SnapshotRefusals.detail(cause), fix);
+        return list(reader.withoutCluster(), one -> one.unconfirmed(reason));
     }
 
-    /** Returns one status for each claim that may be in use. */
-    private Collection<VolumeStatus> inUse() {
-        Map<String, VolumeStatus> byClaim = new LinkedHashMap<>();
+    private List<VolumeStatus> list(ClusterVolumes cluster, Function<Protection, VolumeStatus> status) {
+        Instant now = Instant.now();
+        return cluster.volumes().all().stream()
+                .map(volume -> new Protection(
+                        cluster, volume, catalog.failure(volume.source().namespace()), now))
+                .map(status)
+                .sorted(Comparator.comparing(VolumeStatus::claim).thenComparing(VolumeStatus::state))
+                .toList();
+    }
+
+    private List<VolumeStatus> monitored() {
         try {
-            for (VolumeStatus volume : volumes().items()) {
-                if (volume.state() != State.REPLACED && volume.state() != State.UNUSED) {
-                    byClaim.putIfAbsent(volume.claim(), volume);
-                }
-            }
+            return group.view().voter() ? volumes().items() : List.of();
         } catch (RefusedException e) {
             LOG.trace("This host does not monitor the volumes: {}", e.detail());
+            return List.of();
         }
-        return byClaim.values();
     }
 
+    /** Reports one unrecorded volume for each host, because a hostile host can invent any number. */
     @Override
     public List<Finding> problems() {
-        List<Finding> findings = new ArrayList<>();
-        for (VolumeStatus volume : inUse()) {
+        Map<String, Finding> findings = new LinkedHashMap<>();
+        for (VolumeStatus volume : monitored()) {
+            String key = volume.state() == State.UNRECORDED
+                    ? "unrecorded-volume/" + volume.hostName()
+                    : "volume/" + volume.claim();
             boolean alert = volume.state() != State.DEGRADED;
             volume.problem()
-                    .ifPresent(reason ->
-                            findings.add(new Finding("volume/" + volume.claim(), reason, "/volumes", false, alert)));
+                    .ifPresent(reason -> findings.putIfAbsent(key, new Finding(key, reason, "/volumes", false, alert)));
         }
-        return findings;
+        return List.copyOf(findings.values());
     }
 
     @Override
     public void collect(Metrics metrics) {
-        inUse().forEach(volume -> {
-            String[] labels = {"claim", volume.claim()};
-            metrics.gauge(
-                    "bowline_volume_bytes", "The approximate size of the volume's files.", volume.bytes(), labels);
-            metrics.gauge(
-                    "bowline_volume_protected",
-                    "Whether the volume is available, and another node is known to have a recent snapshot.",
-                    volume.state() == State.PROTECTED || volume.state() == State.DEGRADED ? 1 : 0,
-                    labels);
-            metrics.gauge(
-                    "bowline_volume_copies",
-                    "The reachable copies of the newest copied snapshot.",
-                    volume.newest().map(one -> one.copies().size()).orElse(0),
-                    labels);
-            volume.newest()
-                    .ifPresent(one -> metrics.gauge(
-                            "bowline_volume_copy_age_seconds",
-                            "The age of the newest copied snapshot.",
-                            Duration.between(one.time(), Instant.now()).abs().toSeconds(),
-                            labels));
-        });
+        monitored().stream()
+                .filter(volume -> !NOT_IN_USE.contains(volume.state()))
+                .forEach(volume -> {
+                    String[] labels = {"claim", volume.claim()};
+                    volume.bytes()
+                            .ifPresent(bytes -> metrics.gauge(
+                                    "bowline_volume_bytes",
+                                    "The approximate size of the volume's files.",
+                                    bytes,
+                                    labels));
+                    metrics.gauge(
+                            "bowline_volume_protected",
+                            "Whether the volume is available, and another node is known to have a recent snapshot.",
+                            volume.state() == State.PROTECTED || volume.state() == State.DEGRADED ? 1 : 0,
+                            labels);
+                    metrics.gauge(
+                            "bowline_volume_copies",
+                            "The reachable copies of the newest copied snapshot.",
+                            volume.newest().map(one -> one.copies().size()).orElse(0),
+                            labels);
+                    volume.newest()
+                            .ifPresent(one -> metrics.gauge(
+                                    "bowline_volume_copy_age_seconds",
+                                    "The age of the newest copied snapshot.",
+                                    Duration.between(one.time(), Instant.now())
+                                            .abs()
+                                            .toSeconds(),
+                                    labels));
+                });
         Optional.ofNullable(catalog.copies().reports().get(group.view().self()))
                 .ifPresent(own -> metrics.gauge(
                         "bowline_snapshot_store_bytes",

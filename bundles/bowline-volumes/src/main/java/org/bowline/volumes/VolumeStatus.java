@@ -8,10 +8,12 @@ import org.bowline.api.Reason;
  * A volume and its protection.
  *
  * @param claim as {@code namespace/name}
- * @param volume the name of its PersistentVolume
- * @param bytes the approximate size of its files
- * @param newest the newest snapshot that would survive the loss of its host. For a volume that is replaced, local or
- *     unused, any reachable copy counts
+ * @param volume its id, which is also the name of its PersistentVolume
+ * @param bytes the approximate size of its files; empty until its host has measured them
+ * @param capacity the bytes that its claim requested; 0 if unknown
+ * @param note explains a state that is not a problem, or is empty
+ * @param newest the newest snapshot that would survive the loss of its host. If the volume is not in use or needs no
+ *     copies, any reachable copy counts
  * @param problem what is wrong, and how to fix it; empty if nothing is
  * @param activity what the running operation on the namespace is doing; empty if there is none
  */
@@ -19,45 +21,40 @@ public record VolumeStatus(
         String claim,
         String volume,
         String hostName,
-        long bytes,
+        Optional<Long> bytes,
+        long capacity,
         State state,
+        String note,
         Optional<SnapshotRow> newest,
         Optional<Reason> problem,
         String activity) {
-    /** How well a volume is protected. */
+    /** How well a volume is protected, or why it is not in use. The states of a claim's current volume are first. */
     public enum State {
         /** Enough other nodes have a recent snapshot. */
         @JsonProperty("protected")
         PROTECTED,
-        /** The volume is new, and its first copy is not overdue. */
-        @JsonProperty("pending")
-        PENDING,
+
         /** Another node has a recent snapshot, but a copy is missing or the last snapshot failed. */
         @JsonProperty("degraded")
         DEGRADED,
-        /** The newest copy is too old. */
-        @JsonProperty("stale")
-        STALE,
-        /** No other reachable node has a snapshot. */
+
+        /** No other reachable node has a recent snapshot. */
         @JsonProperty("unprotected")
         UNPROTECTED,
-        /** The volume's host is lost or has been removed. */
+        /** Pods cannot use the volume, for example because its host is lost. */
         @JsonProperty("unavailable")
         UNAVAILABLE,
-        /** The snapshots are recent, and the settings ask for no copies. */
-        @JsonProperty("local")
-        LOCAL,
-        /** The settings exclude the namespace. */
-        @JsonProperty("excluded")
-        EXCLUDED,
-        /** The claim has had another volume since a restore or a move. */
-        @JsonProperty("replaced")
-        REPLACED,
-        /** No claim uses the volume. */
-        @JsonProperty("unused")
-        UNUSED,
         /** The Kubernetes API is unavailable. */
         @JsonProperty("unknown")
-        UNKNOWN
+        UNKNOWN,
+        /** The claim does not exist. A new claim with its name gets this volume. */
+        @JsonProperty("unused")
+        UNUSED,
+        /** The claim has had another volume since a restore, move or reset. */
+        @JsonProperty("replaced")
+        REPLACED,
+        /** Only its host knows the volume, for example after a takeover. */
+        @JsonProperty("unrecorded")
+        UNRECORDED
     }
 }

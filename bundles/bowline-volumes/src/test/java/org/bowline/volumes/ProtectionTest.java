@@ -9,10 +9,13 @@ import static org.bowline.volumes.state.Snapshot.Trigger.BACKUP;
 import static org.bowline.volumes.state.Snapshot.Trigger.RELEASED;
 import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 
+import java.util.EnumSet;
 import java.util.List;
 import org.bowline.api.Reason;
 import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.control.VolumeIndex;
+import org.bowline.volumes.control.VolumeIndex.Fault;
+import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
@@ -32,6 +35,47 @@ class ProtectionTest {
         return status(0, "").problem().orElseThrow();
     }
 
+    private void assertUnprotectedAsExpected(String note) {
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        assertThat(status(0, "").note()).contains(note);
+        assertThat(status(0, "").problem()).isEmpty();
+    }
+
+    private void setFault(Use use, Fault fault) {
+        cluster.volumes.set(0, new VolumeIndex.Volume(cluster.data, use, NOW, null, 1, fault));
+    }
+
+    @Test
+    void neitherRecentCopiesNorTheSettingsHideAFault() {
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.excluded.add("shop");
+        for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.NONE))) {
+            for (Use use : List.of(Use.BOUND, Use.UNUSED)) {
+                setFault(use, fault);
+                assertThat(state("")).as("%s, %s", use, fault).isEqualTo(State.UNAVAILABLE);
+                assertThat(problem().fix()).isNotEmpty();
+            }
+        }
+    }
+
+    @Test
+    void suggestsAResetOnlyIfNotEvenTheOwnHostHasASnapshotOfTheLostFiles() {
+        setFault(Use.BOUND, Fault.MISSING);
+        assertThat(problem().fix()).contains("volume:reset");
+        cluster.add(SCHEDULED, 1, A);
+        assertThat(problem().fix()).contains("volume:restore").doesNotContain("volume:reset");
+    }
+
+    @Test
+    void anUnrecordedVolumeIsAProblemAndDoesNotOfferAnOlderRecoveredSnapshot() {
+        Source found = cluster.addVolume("shop/data", B, Use.UNRECORDED);
+        cluster.add(found, Snapshot.Trigger.RECOVERED, 9, B);
+
+        assertThat(status(1, "").state()).isEqualTo(State.UNRECORDED);
+        assertThat(status(1, "").newest()).isEmpty();
+        assertThat(status(1, "").problem().orElseThrow().fix()).contains(found.volume());
+    }
+
     @Test
     void onlyCopiesOnOtherReachableNodesCount() {
         cluster.add(SCHEDULED, 1, A, B, C);
@@ -48,13 +92,15 @@ class ProtectionTest {
     void aRecentLocalSnapshotDoesNotHideAnOldCopy() {
         cluster.add(SCHEDULED, 40, A, B, C);
         cluster.add(SCHEDULED, 1, A);
-        assertThat(state("")).isEqualTo(State.STALE);
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        assertThat(problem().detail()).contains("no recent copy");
     }
 
     @Test
     void aCopyFromTheFutureIsNotRecent() {
         cluster.add(SCHEDULED, -600, A, B, C);
-        assertThat(state("")).isEqualTo(State.STALE);
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        assertThat(problem().detail()).contains("no recent copy");
     }
 
     @Test
@@ -66,10 +112,11 @@ class ProtectionTest {
     @Test
     void aNewVolumeIsPendingOnlyWhileACopyCanBeExpected() {
         cluster.createdSecondsAgo(300);
+        assertThat(problem().detail()).contains("unprotected");
         assertThat(state("")).isEqualTo(State.UNPROTECTED);
         cluster.createdSecondsAgo(299);
-        assertThat(state("")).isEqualTo(State.PENDING);
-        assertThat(state("The disk is full")).isEqualTo(State.UNPROTECTED);
+        assertUnprotectedAsExpected("pending");
+        assertThat(status(0, "The disk is full").problem()).isPresent();
         cluster.nodes.retainAll(List.of(A));
         assertThat(problem().fix()).contains("Add a node");
     }
@@ -87,9 +134,9 @@ class ProtectionTest {
     void theSettingsCanAcceptTheRiskButDoNotHideALostHost() {
         cluster.add(SCHEDULED, 1, A);
         cluster.copies = 0;
-        assertThat(state("")).isEqualTo(State.LOCAL);
+        assertUnprotectedAsExpected("local");
         cluster.excluded.add("shop");
-        assertThat(state("")).isEqualTo(State.EXCLUDED);
+        assertUnprotectedAsExpected("exclude");
         cluster.lost.add(A);
         assertThat(state("")).isEqualTo(State.UNAVAILABLE);
     }

@@ -132,17 +132,19 @@ public final class ControllerBenchmark {
             arguments.add("app-" + i);
         }
         site.kubectl(arguments.toArray(String[]::new));
-        for (JsonNode volume : agent.rest().get("/kubernetes/volumes").path("items")) {
+        for (JsonNode volume : agent.rest().get("/volumes").path("items")) {
             String claim = volume.path("claim").asText();
             if (claim.startsWith("app-")) {
-                String path = "/kubernetes/volumes/" + volume.path("name").asText() + "?confirm=" + claim;
+                String path = "/volumes/" + claim.replaceFirst("/.*", "") + "/volumes/"
+                        + volume.path("volume").asText();
+                String body = "{\"confirm\": \"" + claim + "\"}";
                 Site.await(
                         "the volume of " + claim + " is erased",
                         Site.TIMEOUT,
                         () -> agent.rest()
-                                        .send("DELETE", path, BodyPublishers.noBody())
+                                        .send("DELETE", path, BodyPublishers.ofString(body))
                                         .status()
-                                == 204);
+                                == 200);
             }
         }
     }

@@ -76,7 +76,7 @@ class KubernetesUiLongIT {
                 "apply",
                 "-f",
                 Files.writeString(files.resolve("claim.yaml"), CLAIM).toString());
-        ui.see("default/hello", "2 of 2 ready", "default/notes", "Healthy");
+        ui.see("default/hello", "2 of 2 ready", "Healthy");
         ui.look("kubernetes-running");
         ui.lookNarrow("kubernetes-running");
         ui.press("containerd: running. Show its log on edge-1");
@@ -122,11 +122,13 @@ class KubernetesUiLongIT {
         ui.look("kubernetes-delete");
         ui.press("Confirm");
         await().atMost(Site.TIMEOUT).until(() -> Files.notExists(host.base().resolve("data/kubernetes/node")));
+        ui.menu("Volumes");
+        ui.see(Site.TIMEOUT, "Unused", "Last state of a volume");
         ui.press("Delete the volume of default/notes on edge-1");
         ui.type("Type “default/notes” to confirm", "default/notes");
         ui.look("kubernetes-volume-delete");
         ui.press("Confirm");
-        ui.seeNo("default/notes");
+        ui.see("There are no volumes.");
 
         assertThat(site.on(host, "ls /var/lib/bowline-volumes")).isEmpty();
         assertThat(site.on(host, "iptables -S FORWARD").lines()).containsExactly("-P FORWARD DROP");

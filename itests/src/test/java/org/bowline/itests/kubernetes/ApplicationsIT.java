@@ -148,7 +148,10 @@ class ApplicationsIT extends ApplicationScenario {
         shell(0, "app:uninstall probe --delete-volume notes -y");
         eventually(() ->
                 assertThat(rest().get("/applications").findValuesAsText("id")).containsExactly("guestbook"));
-        assertThat(rest().get("/kubernetes/volumes").findValuesAsText("claim"))
+        assertThat(rest().get("/volumes")
+                        .path("items")
+                        .valueStream()
+                        .map(item -> item.path("claim").asText()))
                 .containsExactly("guestbook/data-guestbook-database-0");
     }
 

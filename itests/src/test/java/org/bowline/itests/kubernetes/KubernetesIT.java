@@ -216,8 +216,9 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     private JsonNode listedVolume() throws IOException {
-        JsonNode items = rest().get("/kubernetes/volumes").path("items");
-        assertThat(items.findValuesAsText("name")).containsExactly(volume);
+        JsonNode items = rest().get("/volumes").path("items");
+        assertThat(items.valueStream().map(item -> item.path("volume").asText()))
+                .containsExactly(volume);
         return items.get(0);
     }
 
@@ -241,7 +242,7 @@ class KubernetesIT extends KubernetesScenario {
         eventually(() -> assertThat(get("pod db-0").at("/status/conditions").findValuesAsText("reason"))
                 .contains("Unschedulable"));
         assertThat(get("pvc data-db-0").at("/spec/volumeName").asText()).isEqualTo(volume);
-        assertThat(listedVolume().path("state").asText()).isEqualTo("detached");
+        assertThat(listedVolume().path("state").asText()).isEqualTo("unavailable");
     }
 
     @Test
@@ -263,16 +264,16 @@ class KubernetesIT extends KubernetesScenario {
     @Test
     @Order(12)
     void aVolumeIsErasedOnlyWithTheRightConfirmation() throws IOException {
-        String path = "/kubernetes/volumes/" + volume + "?confirm=";
-        assertThat(rest().send("DELETE", path + "yes", BodyPublishers.noBody()).refusal())
+        String path = "/volumes/default/volumes/" + volume;
+        assertThat(rest().send("DELETE", path, BodyPublishers.ofString("{\"confirm\": \"yes\"}"))
+                        .refusal())
                 .isEqualTo("not-confirmed");
         assertDataIsOnTheWorker();
 
-        assertThat(shell(edge(1), "kubernetes:volumes")).contains(volume, CLAIM);
-        shell(edge(1), "kubernetes:volume-delete --confirm " + CLAIM + " " + volume);
+        assertThat(shell(edge(1), "volume:list")).contains(volume, CLAIM);
+        shell(edge(1), "volume:delete --confirm " + CLAIM + " " + volume);
 
         assertThat(site.on(worker, "ls /var/lib/bowline-volumes")).isEmpty();
-        eventually(() ->
-                assertThat(rest().get("/kubernetes/volumes").path("items")).isEmpty());
+        eventually(() -> assertThat(rest().get("/volumes").path("items")).isEmpty());
     }
 }

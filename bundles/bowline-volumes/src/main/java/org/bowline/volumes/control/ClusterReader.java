@@ -124,7 +124,16 @@ public final class ClusterReader {
         return state;
     }
 
+    /** Returns the {@link #recorded} volumes as if there were no cluster. Works on any host. Does not block. */
+    public ClusterVolumes withoutCluster() throws RefusedException {
+        return with(recorded(), List.of());
+    }
+
     private ClusterVolumes with(VolumeIndex volumes) throws IOException {
+        return with(volumes, kubernetes.nodes());
+    }
+
+    private ClusterVolumes with(VolumeIndex volumes, List<KubernetesAccess.Node> nodes) throws RefusedException {
         Set<HostId> leaving = clusters.get(Cluster.KEY).stream()
                 .flatMap(cluster -> cluster.value().nodes().stream())
                 .filter(node -> node.stage() == Cluster.Stage.LEAVING)
@@ -133,7 +142,7 @@ public final class ClusterReader {
         Map<HostId, String> names = group.view().members().stream()
                 .collect(Collectors.toMap(Member::id, member -> member.facts().name()));
         return new ClusterVolumes(
-                kubernetes.nodes(), leaving, names, volumes, catalog.index(), catalog.copies(), Policy.read(settings));
+                nodes, leaving, names, volumes, catalog.index(), catalog.copies(), Policy.read(settings));
     }
 
     /** Registers a listener, which must not block. It is also called when nothing relevant has changed. */

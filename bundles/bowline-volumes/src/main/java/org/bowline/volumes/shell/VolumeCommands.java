@@ -3,6 +3,7 @@ package org.bowline.volumes.shell;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -10,14 +11,17 @@ import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.apache.karaf.shell.api.console.CommandLine;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.base.operation.Run;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
+import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.PlanText;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
@@ -27,8 +31,10 @@ import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.VolumeList;
 import org.bowline.volumes.VolumeMonitor;
 import org.bowline.volumes.VolumeStatus;
+import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.Replacement;
 import org.bowline.volumes.control.Replacements;
+import org.bowline.volumes.control.VolumeEraser;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -48,6 +54,16 @@ public final class VolumeCommands {
         }
     }
 
+    /** Completes the ids of volumes. */
+    @Service
+    public static final class VolumeId extends WordCompleter {
+        @Override
+        protected Stream<String> words(CommandLine line) {
+            return query(ClusterReader.class, reader -> reader.recorded().all())
+                    .map(volume -> volume.source().volume());
+        }
+    }
+
     /** {@code volume:list} */
     @Service
     @RequiresRole(Role.VIEWER)
@@ -62,15 +78,24 @@ public final class VolumeCommands {
             Table<VolumeStatus> table = new Table<VolumeStatus>()
                     .column("claim", VolumeStatus::claim)
                     .column("node", VolumeStatus::hostName)
-                    .column("size", one -> KubernetesAccess.Volume.describeSize(one.bytes()))
+                    .column("size", one -> one.bytes().map(CommandOutput::size))
+                    .column(
+                            "capacity",
+                            one -> Optional.of(one.capacity())
+                                    .filter(bytes -> bytes > 0)
+                                    .map(CommandOutput::size))
                     .column("state", VolumeStatus::state)
-                    .column("snapshot", one -> one.newest().map(SnapshotRow::name))
                     .column("age", one -> one.newest().map(row -> Snapshot.describeAge(row.time(), Instant.now())))
                     .column("copies", one -> one.newest().map(SnapshotRow::copies))
-                    .wide("volume", VolumeStatus::volume);
-            print(out, volumes, table, volumes.items(), "The cluster has no volumes.");
+                    .column("volume", VolumeStatus::volume)
+                    .wide("snapshot", one -> one.newest().map(SnapshotRow::name));
+            print(out, volumes, table, volumes.items(), "There are no volumes.");
             if (isHumanReadable()) {
                 for (VolumeStatus volume : volumes.items()) {
+                    if (volume.state() == VolumeStatus.State.UNPROTECTED
+                            && !volume.note().isEmpty()) {
+                        out.progress("%s: %s.", volume.claim(), volume.note());
+                    }
                     volume.problem()
                             .ifPresent(problem -> out.warn(CommandOutput.sentence(problem.detail(), problem.fix())));
                 }
@@ -98,6 +123,8 @@ public final class VolumeCommands {
                     .column("trigger", SnapshotRow::trigger)
                     .column("size", one -> CommandOutput.size(one.bytes()))
                     .column("copies", SnapshotRow::copies)
+                    .column("application", SnapshotRow::application)
+                    .column("volume", SnapshotRow::volume)
                     .wide("pause", one -> one.pauseMillis() + " ms");
             print(
                     out,
@@ -138,7 +165,7 @@ public final class VolumeCommands {
     @Service
     @RequiresRole(Role.DEPLOYER)
     @Command(scope = "volume", name = "snapshot-delete", description = "Deletes snapshots from all hosts.")
-    public static final class Delete extends ConfirmedCommand {
+    public static final class DeleteSnapshots extends ConfirmedCommand {
         @Option(name = "--all", description = "Deletes all snapshots of the namespace.")
         boolean all;
 
@@ -182,8 +209,9 @@ public final class VolumeCommands {
         @Completion(Namespace.class)
         List<String> words = List.of();
 
-        final int replace(CommandOutput out, Job.Type type, String snapshot) throws Exception {
-            Replacement request = Replacement.of(type, required(words, "namespace"), snapshot, node);
+        final int replace(CommandOutput out, Job.Type type, String snapshot, String newClaim) throws Exception {
+            Replacement request = Replacement.of(type, required(words, "namespace"), snapshot, node)
+                    .as(newClaim);
             Plan plan = service(Replacements.class).prepare(request).plan();
             return confirmAndRun(out, plan, "Continue?", approval -> {
                 Run<Job> run = service(Replacements.class).start(request, approval, out.actor());
@@ -191,7 +219,7 @@ public final class VolumeCommands {
                     return "Started the operation " + run.id() + ".";
                 }
                 awaitOperation(out, run.id(), SnapshotRefusals.FAILED);
-                return run.state().title() + ": completed. The pods are starting.";
+                return run.state().title() + ": completed.";
             });
         }
     }
@@ -206,12 +234,15 @@ public final class VolumeCommands {
     public static final class Restore extends ReplaceCommand {
         @Option(
                 name = "--snapshot",
-                description = "The name, from volume:snapshots. Defaults to the newest available one.")
+                description = "The name, from volume:snapshots. Without it, only unavailable volumes are restored.")
         String snapshot = "";
+
+        @Option(name = "--as", description = "Restores into a new claim with this name, and leaves the original alone.")
+        String newClaim = "";
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return replace(out, Job.Type.RESTORE, snapshot);
+            return replace(out, Job.Type.RESTORE, snapshot, newClaim);
         }
     }
 
@@ -222,7 +253,60 @@ public final class VolumeCommands {
     public static final class Move extends ReplaceCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return replace(out, Job.Type.MOVE, "");
+            return replace(out, Job.Type.MOVE, "", "");
+        }
+    }
+
+    /** {@code volume:reset} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "volume", name = "reset", description = "Gives claims empty volumes, and keeps the current ones.")
+    public static final class Reset extends ReplaceCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return replace(out, Job.Type.RESET, "", "");
+        }
+    }
+
+    /** {@code volume:delete} */
+    @Service
+    @RequiresRole(Role.DEPLOYER)
+    @Command(scope = "volume", name = "delete", description = "Erases a volume that is not in use.")
+    public static final class Delete extends DetailCommand {
+        @Option(name = "--confirm", description = "The volume's claim, as NAMESPACE/CLAIM. Skips the prompt.")
+        String confirm = "";
+
+        @Option(name = "-y", aliases = "--yes", description = "Has no effect, because data is erased. Use --confirm.")
+        boolean yes;
+
+        @Option(name = "--dry-run", description = "Shows the plan without changing anything.")
+        boolean dryRun;
+
+        @Argument(name = "volume", multiValued = true, description = "The volume's id, from volume:list.")
+        @Completion(VolumeId.class)
+        List<String> words = List.of();
+
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            String id = required(words, "volume");
+            Plan plan = service(VolumeEraser.class).plan(id);
+            print(out, plan, () -> PlanText.lines(plan).forEach(out::line));
+            RefusedException.throwIf(plan.refused());
+            if (dryRun) {
+                return OK;
+            }
+            String claim = plan.phrase();
+            String typed = confirm.isEmpty() && out.isInteractive()
+                    ? out.prompt("Type \"" + claim + "\" to confirm: ")
+                    : confirm;
+            if (!typed.equals(claim)) {
+                throw new UsageException("Nothing was erased. To erase the volume, add --confirm " + claim);
+            }
+            service(VolumeEraser.class).erase(id, Approval.of(plan), out.actor());
+            if (isHumanReadable()) {
+                out.line("Erased the volume %s.", id);
+            }
+            return OK;
         }
     }
 }

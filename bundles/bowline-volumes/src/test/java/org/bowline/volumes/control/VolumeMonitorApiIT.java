@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.TestServices;
+import org.bowline.volumes.SnapshotRow;
+import org.bowline.volumes.VolumeStatus;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
 
 class VolumeMonitorApiIT extends VolumeScenario {
@@ -42,5 +50,39 @@ class VolumeMonitorApiIT extends VolumeScenario {
         driver.setCacheAge(Duration.ZERO);
         claim().delete();
         await().until(() -> !gauges().containsKey("bowline_volume_protected"));
+    }
+
+    private VolumeStatus status(String id) throws IOException {
+        return a.monitor.volumes().items().stream()
+                .filter(one -> one.volume().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aVolumeThatOnlyItsHostKnowsIsReportedAndOffersOneLocalSnapshot() throws IOException {
+        snapshot("first");
+        String id = "pvc-" + UUID.randomUUID();
+        Path staged = Files.createDirectories(directory.resolve(id).resolve("data"));
+        Files.writeString(staged.resolve("rows"), "newer");
+        Files.copy(b.local.data(original.volume()).resolveSibling("volume.json"), staged.resolveSibling("volume.json"));
+        Files.move(staged.getParent(), b.local.root().resolve(id));
+        Source other = createVolume("other"); // makes the host list its volumes again
+        await().until(() -> a.reader.recorded().find(id).isPresent());
+
+        a.startController();
+
+        SnapshotRow offer =
+                await().until(() -> status(id).newest(), Optional::isPresent).orElseThrow();
+        assertThat(a.catalog.index().find(Snapshot::isRecovered))
+                .singleElement()
+                .satisfies(one -> assertThat(one.holders()).containsOnlyKeys(other.host()));
+        assertThat(a.monitor.problems())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.reason().fix()).contains(offer.name()));
+
+        driver.setCacheAge(ClusterState.MAX_AGE);
+        assertThat(status(id).state()).isEqualTo(VolumeStatus.State.UNRECORDED);
+        assertThat(status(original.volume()).state()).isEqualTo(VolumeStatus.State.UNKNOWN);
     }
 }
