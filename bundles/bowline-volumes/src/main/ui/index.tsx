@@ -35,6 +35,7 @@ import type {
   VolumeRoutesVolumeOperation as VolumeOperation,
   VolumeStatus as Volume,
 } from 'rest';
+import { FilesDialog } from './Files';
 
 const STATES: Record<Volume['state'], [Tone, string]> = {
   protected: ['good', 'Protected'],
@@ -154,6 +155,9 @@ function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
       <td data-label="Newest copy">
         {newest ? ago(newest.time) : state === 'unknown' ? 'Unknown' : 'None'}
         {newest && <span class="cell-why">on {newest.copies.join(', ')}</span>}
+        {newest && (
+          <span class="cell-why">{newest.verified ? `verified ${ago(newest.verified)}` : 'not verified yet'}</span>
+        )}
       </td>
       <td class="end">{state !== 'unknown' && <VolumeActions page={page} volume={volume} />}</td>
     </tr>
@@ -218,6 +222,8 @@ function Snapshots({ page, all, volumes }: { page: Page; all: SnapshotRow[]; vol
   all.forEach((one) => (claims[one.claim] = one.claim));
   const [picked, pick] = useState(all[0].claim);
   const [limit, setLimit] = useState(PAGE_SIZE);
+  const [browsed, browse] = useState<SnapshotRow | null>(null);
+  const notAdmin = useRole('admin');
   const claim = claims[picked] ?? all[0].claim;
   const rows = all.filter((one) => one.claim === claim);
   const current = volumes.find((one) => one.claim === claim && isCurrent(one))?.volume;
@@ -249,12 +255,16 @@ function Snapshots({ page, all, volumes }: { page: Page; all: SnapshotRow[]; vol
             <td data-label="Size">{bytes(one.bytes)}</td>
             <td data-label="Stored on">{one.copies.join(', ') || 'No reachable host'}</td>
             <td class="end" style={{ whiteSpace: 'nowrap' }}>
+              <Button label={`Files of the snapshot ${one.name}`} reason={notAdmin} onClick={() => browse(one)}>
+                Files
+              </Button>{' '}
               {button('Restore', one.name)} {button('Delete', one.name)}
             </td>
           </tr>
         ))}
       </Table>
       {rows.length > limit && <Button onClick={() => setLimit(rows.length)}>Show all {rows.length}</Button>}
+      {browsed && <FilesDialog snapshot={browsed} onClose={() => browse(null)} />}
     </Card>
   );
 }
@@ -298,6 +308,7 @@ const HELP = {
     'volume:snapshots': 'List the snapshots',
     'volume:snapshot NAMESPACE': 'Take a snapshot now',
     'volume:restore NAMESPACE': 'Restore a snapshot',
+    'volume:files NAMESPACE SNAPSHOT': 'List the files in a snapshot',
     'volume:move NAMESPACE': 'Move volumes to another node',
     'volume:reset NAMESPACE/CLAIM': 'Give a claim an empty volume',
     'volume:delete ID': 'Erase a volume that is not in use',
@@ -308,6 +319,8 @@ export default {
   pages: [{ order: 46, path: '/volumes', title: 'Volumes', icon: 'table', component: VolumesPage, help: HELP }],
   auditTitles: {
     'volume.delete': 'Volume deletion',
+    'volume.extract': 'File download from a snapshot',
+    'volume.files': 'File listing of a snapshot',
     'volume.move': 'Volume move',
     'volume.rebind': 'Volume rebinding',
     'volume.reset': 'Volume reset',

@@ -65,7 +65,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                 volume.capacity(),
                 verdict.state(),
                 verdict.note(),
-                newest.map(snapshot -> SnapshotRow.of(snapshot, holders(snapshot), cluster::name)),
+                newest.map(snapshot -> SnapshotRow.of(snapshot, holders(snapshot), cluster.copies(), cluster::name)),
                 verdict.problem(),
                 activity);
     }

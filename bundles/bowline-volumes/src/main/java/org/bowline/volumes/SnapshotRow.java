@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Snapshot;
 
 /**
@@ -19,6 +20,7 @@ import org.bowline.volumes.state.Snapshot;
  * @param bytes the total size of the files
  * @param pauseMillis how long the pods were paused
  * @param copies the names of the reachable hosts that have the whole snapshot
+ * @param verified when the least recently verified copy was last read back from disk; empty if one never was
  */
 public record SnapshotRow(
         String name,
@@ -29,8 +31,9 @@ public record SnapshotRow(
         Instant time,
         long bytes,
         long pauseMillis,
-        List<String> copies) {
-    static SnapshotRow of(Snapshot snapshot, List<HostId> holders, Function<HostId, String> names) {
+        List<String> copies,
+        Optional<Instant> verified) {
+    static SnapshotRow of(Snapshot snapshot, List<HostId> holders, Copies copies, Function<HostId, String> names) {
         return new SnapshotRow(
                 snapshot.name(),
                 snapshot.source().claim(),
@@ -40,6 +43,7 @@ public record SnapshotRow(
                 snapshot.time().truncatedTo(ChronoUnit.SECONDS),
                 snapshot.contents().bytes(),
                 snapshot.contents().pauseMillis(),
-                holders.stream().map(names).sorted().toList());
+                holders.stream().map(names).sorted().toList(),
+                copies.verified(snapshot));
     }
 }

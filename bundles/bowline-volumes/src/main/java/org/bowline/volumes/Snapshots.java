@@ -66,7 +66,7 @@ public final class Snapshots {
         GroupView view = group.view();
         return catalog.index().all().stream()
                 .filter(snapshot -> target.isEmpty() || snapshot.source().matches(target))
-                .map(snapshot -> SnapshotRow.of(snapshot, copies.of(snapshot), view::name))
+                .map(snapshot -> SnapshotRow.of(snapshot, copies.of(snapshot), copies, view::name))
                 .sorted(Comparator.comparing(SnapshotRow::time).reversed()) // recovered ones are numbered late
                 .toList();
     }

@@ -22,7 +22,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Serves {@code /api/v1/volumes}. No route returns the contents of a snapshot. */
+/** Serves {@code /api/v1/volumes}. */
 @Component
 @RoutePaths("/volumes")
 public final class VolumeRoutes implements Routes {

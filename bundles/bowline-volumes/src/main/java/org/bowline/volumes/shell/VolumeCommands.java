@@ -87,6 +87,7 @@ public final class VolumeCommands {
                     .column("state", VolumeStatus::state)
                     .column("age", one -> one.newest().map(row -> Snapshot.describeAge(row.time(), Instant.now())))
                     .column("copies", one -> one.newest().map(SnapshotRow::copies))
+                    .wide("verified", one -> one.newest().flatMap(SnapshotRow::verified))
                     .column("volume", VolumeStatus::volume)
                     .wide("snapshot", one -> one.newest().map(SnapshotRow::name));
             print(out, volumes, table, volumes.items(), "There are no volumes.");
