@@ -8,10 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
+import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.control.ForeignVolumes;
 
@@ -53,6 +56,31 @@ final class MemoryVolumes implements Volumes {
     @Override
     public void reserveForeign(Predicate<String> claims) throws IOException {
         new ForeignVolumes(site.api).reserve(claims);
+    }
+
+    @Override
+    public List<SavedData> snapshots() {
+        return List.copyOf(site.saved);
+    }
+
+    @Override
+    public void setOrigin(Set<String> ids, Origin origin) {
+        site.volumes.replaceAll(volume -> ids.contains(volume.id()) ? volume.withOrigin(origin) : volume);
+    }
+
+    @Override
+    public Set<String> originsInUse() {
+        return Stream.concat(
+                        current().stream().map(Volumes.Volume::origin),
+                        snapshots().stream().map(SavedData::origin))
+                .flatMap(Optional::stream)
+                .map(Origin::id)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> runningReplacement(String namespace) {
+        return site.replacement;
     }
 
     @Override

@@ -38,6 +38,9 @@ import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.operation.OperationSteps;
 import org.bowline.applications.operation.Troubleshooter;
+import org.bowline.applications.origin.Origins;
+import org.bowline.applications.origin.ValueFiles;
+import org.bowline.applications.plan.DataCheck;
 import org.bowline.applications.plan.ImageCheck;
 import org.bowline.applications.plan.Planner;
 import org.bowline.applications.state.ApplicationData;
@@ -63,6 +66,7 @@ import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,7 +82,9 @@ public abstract class ModuleFixture {
     protected final MemorySettings settings = new MemorySettings();
     final MemoryVolumes snapshots = new MemoryVolumes(this);
     protected final ApplicationData data = new ApplicationData();
-    final List<Volume> volumes = new CopyOnWriteArrayList<>();
+    protected final List<Volume> volumes = new CopyOnWriteArrayList<>();
+    protected final List<Volumes.SavedData> saved = new CopyOnWriteArrayList<>();
+    protected volatile Optional<String> replacement = Optional.empty();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
     volatile boolean stale;
@@ -98,9 +104,11 @@ public abstract class ModuleFixture {
     protected ApplicationSlice slice;
     protected Packages packages;
     Releases releases;
-    StatusMonitor monitor;
+    protected StatusMonitor monitor;
     PodLogs logs;
-    OperationSteps steps;
+    protected ValueFiles files;
+    protected Origins origins;
+    protected OperationSteps steps;
     Applications applications;
 
     private final TestApiServer server;
@@ -109,7 +117,7 @@ public abstract class ModuleFixture {
         this.server = server;
     }
 
-    static TestApiServer serverWithControllers() {
+    protected static TestApiServer serverWithControllers() {
         return new TestApiServer(
                 "statefulset-controller",
                 "garbage-collector-controller",
@@ -147,7 +155,9 @@ public abstract class ModuleFixture {
         logs = new PodLogs(kubernetes, releases);
         Helm helm = new Helm(kubernetes, host);
         troubleshooter = new Troubleshooter(kubernetes, releases, monitor, logs);
-        steps = new OperationSteps(kubernetes, slice, packages, helm, releases, troubleshooter, data);
+        files = new ValueFiles(host);
+        origins = new Origins(kubernetes, slice, operations, releases, data, files);
+        steps = new OperationSteps(kubernetes, slice, packages, helm, releases, troubleshooter, data, origins);
         Planner planner = new Planner(
                 kubernetes,
                 packages,
@@ -156,7 +166,7 @@ public abstract class ModuleFixture {
                 new ImageCheck(content, content.catalog(), presence),
                 monitor,
                 settings,
-                data);
+                new DataCheck(data, origins));
         applications = new Applications(kubernetes, slice, operations, group, packages, releases, planner, audit);
         MemoryVolumes excluding = new MemoryVolumes(this); // until a test binds its own
         excluding.excluded = true;
@@ -212,11 +222,11 @@ public abstract class ModuleFixture {
                 Optional.of(timeoutSeconds));
     }
 
-    Applications.Proposal install(String values) throws IOException {
+    protected Applications.Proposal install(String values) throws IOException {
         return applications.install(request("1.0.0", values, 120), USER);
     }
 
-    Applications.Proposal upgrade(String values) throws IOException {
+    protected Applications.Proposal upgrade(String values) throws IOException {
         return applications.upgrade(shop, request("2.0.0", values, 120), USER);
     }
 
@@ -224,15 +234,15 @@ public abstract class ModuleFixture {
         return applications.rollback(shop, Optional.empty(), withData, Optional.empty(), USER);
     }
 
-    Applications.Proposal uninstall(String... erased) throws IOException {
+    protected Applications.Proposal uninstall(String... erased) throws IOException {
         return applications.uninstall(shop, List.of(erased), USER);
     }
 
-    String start(Applications.Proposal proposal) throws IOException {
+    protected String start(Applications.Proposal proposal) throws IOException {
         return proposal.start(Approval.ANY).operation();
     }
 
-    void complete(Applications.Proposal proposal) throws IOException {
+    protected void complete(Applications.Proposal proposal) throws IOException {
         start(proposal);
         assertThat(finish(steps)).isEmpty();
     }
@@ -258,12 +268,12 @@ public abstract class ModuleFixture {
         }
     }
 
-    Run<Task> lastRun() {
+    protected Run<Task> lastRun() {
         return operations.history(shop.toString()).get(0);
     }
 
     /** Returns the version and the values that Helm has applied. */
-    Map<String, String> applied() {
+    protected Map<String, String> applied() {
         return api.configMaps()
                 .inNamespace(shop.namespace())
                 .withName("settings")
@@ -302,11 +312,11 @@ public abstract class ModuleFixture {
         });
     }
 
-    static void eventually(ThrowingRunnable assertion) {
+    protected static void eventually(ThrowingRunnable assertion) {
         await().atMost(Duration.ofMinutes(2)).ignoreExceptions().untilAsserted(assertion);
     }
 
-    static String refusal(RefusalType type, ThrowingCallable action) {
+    protected static String refusal(RefusalType type, ThrowingCallable action) {
         RefusedException refused = catchThrowableOfType(RefusedException.class, action);
         assertThat(refused).as("the refusal %s", type.code()).isNotNull();
         assertThat(refused.refusal()).as(refused.detail()).isEqualTo(type);

@@ -239,7 +239,7 @@ class OperationsApiIT extends ModuleFixture {
         assertThat(runInterrupted(uninstall("cache"))).isEmpty();
 
         assertThat(releases.of(shop)).isEmpty();
-        assertThat(volumes).containsExactly(kept);
+        assertThat(volumes).extracting(Volume::id).containsExactly(kept.id());
         assertThat(api.persistentVolumes()
                         .withName(kept.id())
                         .require()
@@ -268,7 +268,7 @@ class OperationsApiIT extends ModuleFixture {
                 assertThat(api.resource(claim).require().getStatus().getPhase()).isEqualTo("Bound"));
 
         assertThat(finish(steps)).isEmpty();
-        assertThat(volumes).containsExactly(restored);
+        assertThat(volumes).extracting(Volume::id).containsExactly(restored.id());
         assertThat(api.resource(claim).require().isMarkedForDeletion()).isFalse();
 
         assertThat(runInterrupted(uninstall("rows"))).isEmpty();

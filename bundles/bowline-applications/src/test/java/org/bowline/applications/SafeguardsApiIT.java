@@ -140,7 +140,7 @@ class SafeguardsApiIT extends ModuleFixture {
         complete(upgrade("claims: []"));
 
         assertThat(reclaimPolicy(volume)).isEqualTo("Retain");
-        assertThat(slice.get(shop).volumes(volumes)).containsExactly(volume);
+        assertThat(slice.get(shop).volumes(volumes)).extracting(Volume::id).containsExactly(volume.id());
     }
 
     @Test
@@ -196,7 +196,7 @@ class SafeguardsApiIT extends ModuleFixture {
                 }))
                 .withMessage("deadline");
 
-        assertThat(volumes).containsExactly(volume);
+        assertThat(volumes).extracting(Volume::id).containsExactly(volume.id());
     }
 
     @Test

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
@@ -14,7 +17,9 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Approval;
+import org.bowline.base.operation.Run;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.control.ClusterReader;
@@ -25,8 +30,10 @@ import org.bowline.volumes.control.VolumeEraser;
 import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -49,6 +56,7 @@ public final class ApplicationVolumes implements Volumes {
     private final VolumeEraser eraser;
     private final KubernetesAccess kubernetes;
     private final Group group;
+    private final SnapshotCatalog catalog;
 
     // The last result of current(), and what it was derived from. Guarded by this.
     private List<Volume> listed = List.of();
@@ -65,26 +73,32 @@ public final class ApplicationVolumes implements Volumes {
             @Reference Replacements replacements,
             @Reference VolumeEraser eraser,
             @Reference KubernetesAccess kubernetes,
-            @Reference Group group) {
+            @Reference Group group,
+            @Reference SnapshotCatalog catalog) {
         this.reader = reader;
         this.jobs = jobs;
         this.replacements = replacements;
         this.eraser = eraser;
         this.kubernetes = kubernetes;
         this.group = group;
+        this.catalog = catalog;
     }
 
     @Override
     public synchronized List<Volume> current() {
         GroupView view = group.view();
         VolumeIndex index = reader.recorded();
-        List<Object> origin = List.of(index, view.members());
-        if (!origin.equals(listedFrom)) {
+        List<Object> inputs = List.of(index, view.id(), view.revision());
+        if (!inputs.equals(listedFrom)) {
             listed = index.all().stream()
                     .filter(VolumeIndex.Volume::isCurrent)
                     .map(volume -> describe(volume, view))
+                    .map(volume -> catalog.origins()
+                            .of(volume.id())
+                            .map(volume::withOrigin)
+                            .orElse(volume))
                     .toList();
-            listedFrom = origin;
+            listedFrom = inputs;
         }
         return listed;
     }
@@ -112,6 +126,36 @@ public final class ApplicationVolumes implements Volumes {
     @Override
     public void reserveForeign(Predicate<String> claims) throws IOException {
         new ForeignVolumes(kubernetes.api()).reserve(claims);
+    }
+
+    @Override
+    public List<SavedData> snapshots() {
+        return catalog.index().all().stream()
+                .map(one -> new SavedData(one.source().claim(), one.name(), one.origin()))
+                .toList();
+    }
+
+    @Override
+    public void setOrigin(Set<String> ids, Origin origin) throws IOException {
+        catalog.origins().set(ids, origin, id -> reader.recorded().find(id).isPresent());
+    }
+
+    @Override
+    public Set<String> originsInUse() {
+        Stream<Optional<Origin>> ofVolumes = reader.recorded().all().stream()
+                .map(volume -> catalog.origins().of(volume.source().volume()));
+        return Stream.concat(ofVolumes, catalog.index().all().stream().map(Snapshot::origin))
+                .flatMap(Optional::stream)
+                .map(Origin::id)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Optional<String> runningReplacement(String namespace) {
+        return jobs.running(namespace)
+                .map(Run::state)
+                .filter(job -> !job.items().isEmpty())
+                .map(Job::title);
     }
 
     @Override
@@ -171,7 +215,7 @@ public final class ApplicationVolumes implements Volumes {
 
     private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<Source> volumes)
             throws IOException {
-        return replacements.prepare(new Replacement(Job.Type.RESTORE, namespace, volumes, snapshot, ""));
+        return replacements.prepareUnchecked(new Replacement(Job.Type.RESTORE, namespace, volumes, snapshot, ""));
     }
 
     private static String jobId(String callerId) {

@@ -96,6 +96,7 @@ public final class Snapshots {
                     "%s already has %d manual snapshots. Delete one first".formatted(namespace, MAX_MANUAL));
         }
         Job job = Job.snapshot(namespace, index.newName(namespace, Instant.now()), Trigger.MANUAL);
+        jobs.requireNoApplicationChange(job.namespace());
         return jobs.start(Jobs.newId(), job, actor);
     }
 

@@ -168,6 +168,13 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
         return claims;
     }
 
+    /** Returns whether the chart creates a claim, given as {@code namespace/name}. */
+    public boolean hasClaim(String claim) {
+        return resources.stream()
+                .anyMatch(one -> !one.claims().isEmpty()
+                        && match(one.claims().keySet(), claim).isPresent());
+    }
+
     /** Returns the entry of the {@linkplain Resource#claims claims} that matches a claim's {@code namespace/name}. */
     public static Optional<String> match(Set<String> claims, String claim) {
         return Stream.of(claim, ORDINAL.matcher(claim).replaceFirst("-#"))

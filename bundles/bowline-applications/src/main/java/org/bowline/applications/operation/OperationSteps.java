@@ -18,6 +18,7 @@ import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
+import org.bowline.applications.origin.Origins;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.ApplicationData;
@@ -56,6 +57,7 @@ public final class OperationSteps implements StepAction<Task> {
     private final Troubleshooter troubleshooter;
     private final ApplicationData volumes;
     private final Claims claims;
+    private final Origins origins;
 
     @Activate
     public OperationSteps(
@@ -65,7 +67,8 @@ public final class OperationSteps implements StepAction<Task> {
             @Reference Helm helm,
             @Reference Releases releases,
             @Reference Troubleshooter troubleshooter,
-            @Reference ApplicationData volumes) {
+            @Reference ApplicationData volumes,
+            @Reference Origins origins) {
         this.kubernetes = kubernetes;
         this.slice = slice;
         this.packages = packages;
@@ -73,6 +76,7 @@ public final class OperationSteps implements StepAction<Task> {
         this.releases = releases;
         this.troubleshooter = troubleshooter;
         this.volumes = volumes;
+        this.origins = origins;
         claims = new Claims(kubernetes, volumes);
     }
 
@@ -84,6 +88,9 @@ public final class OperationSteps implements StepAction<Task> {
         }
         ReleaseState state = ReleaseState.read(task.release(), slice, releases);
         attempt.check();
+        if (task.equals(Task.of(task.release(), task.request()))) {
+            prepareVolumes(state, attempt);
+        }
         return switch (task.phase()) {
             case SNAPSHOT -> volumes.snapshot(task, attempt);
             case STOP -> stop(task, state, attempt);
@@ -94,6 +101,14 @@ public final class OperationSteps implements StepAction<Task> {
             case ERASE -> erase(task, attempt);
             case RECORD -> recordResult(task, state, run.progress().failure());
         };
+    }
+
+    /** Waits for a restore that began together with this operation, and records what the data belongs to so far. */
+    private void prepareVolumes(ReleaseState state, StepAttempt attempt) throws IOException {
+        if (!volumes.runningReplacements(state.application()).isEmpty()) {
+            attempt.await(() -> volumes.runningReplacements(state.application()).isEmpty());
+        }
+        origins.update(state);
     }
 
     private boolean hasApi() throws IOException {
@@ -107,7 +122,6 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     private Outcome<Task> stop(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
-        volumes.requireVolumes();
         List<Resource> workloads = state.currentRevision(releases).rendered().workloads();
         new Workloads(kubernetes.api()).delete(workloads, attempt);
         return Outcome.next(task.at(Phase.RESTORE));
@@ -116,6 +130,7 @@ public final class OperationSteps implements StepAction<Task> {
     private Outcome<Task> apply(Task task, ReleaseState state, boolean repeated, StepAttempt attempt)
             throws IOException {
         if (repeated && state.deployed() > task.request().base()) { // Helm finished just before an interruption
+            origins.confirm(task.release());
             return Outcome.next(task.at(Phase.RECORD));
         }
         Optional<OperationData> data =
@@ -128,6 +143,7 @@ public final class OperationSteps implements StepAction<Task> {
         claims.rebind(data.get().claims().keySet(), attempt);
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
+            origins.confirm(task.release());
             return Outcome.next(task.at(Phase.RECORD));
         } catch (HelmException e) {
             rethrowIfTransient(e);
@@ -209,9 +225,7 @@ public final class OperationSteps implements StepAction<Task> {
 
     private Outcome<Task> uninstall(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
-        if (!request.erase().isEmpty()) {
-            volumes.requireVolumes(); // otherwise, the release would be deleted without its volumes
-        }
+
         unlock(state.revisions(), attempt);
         boolean readable = state.isReadable(releases);
         if (readable) {

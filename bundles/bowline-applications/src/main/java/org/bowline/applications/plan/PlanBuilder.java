@@ -27,6 +27,8 @@ import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.api.Volumes.Volume;
 
 /** Collects the findings of one plan, and compares the two versions. Performs no I/O. Not thread-safe. */
@@ -107,6 +109,28 @@ final class PlanBuilder {
         }
     }
 
+    /** Lists the new claims that get an empty volume, although there are snapshots of their earlier data. */
+    void listEmptyClaims(List<Volume> volumes, List<Volumes.SavedData> snapshots, Rendered to) {
+        Map<String, String> newest = new TreeMap<>();
+        snapshots.forEach(snapshot -> newest.putIfAbsent(snapshot.claim(), snapshot.name()));
+        volumes.forEach(volume -> newest.remove(volume.claim()));
+        newest.forEach((claim, snapshot) -> {
+            if (to.hasClaim(claim) && !from.rendered().hasClaim(claim)) {
+                findings.change(claim.substring(claim.indexOf('/') + 1), "starts empty");
+                warn(
+                        "%s starts empty, although it has snapshots. To use the newest, run: volume:restore %s --snapshot %s"
+                                .formatted(claim, claim, snapshot));
+            }
+        });
+    }
+
+    /** Reports that the values start from those of the revision that wrote the data. */
+    void inheritValues(Origin origin) {
+        basedOn(origin.id());
+        findings.stays(
+                "The values that you do not set are taken from " + origin.describe() + ", which wrote the data.");
+    }
+
     /** Lists the volumes in the snapshot before an upgrade, and warns about the data that gets none. */
     void describeSnapshot(boolean covered, List<Volume> volumes) {
         Set<String> claims = installedClaims();
@@ -138,10 +162,7 @@ final class PlanBuilder {
     }
 
     private static List<Volume> usedBy(Rendered chart, List<Volume> volumes) {
-        Set<String> claims = chart.claims().keySet();
-        return volumes.stream()
-                .filter(volume -> Rendered.match(claims, volume.claim()).isPresent())
-                .toList();
+        return volumes.stream().filter(volume -> chart.hasClaim(volume.claim())).toList();
     }
 
     /** Lists the volumes of the named claims as erased and all others as kept, and returns the former. */

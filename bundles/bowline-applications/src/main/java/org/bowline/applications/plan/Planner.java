@@ -34,7 +34,6 @@ import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
-import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
@@ -62,7 +61,7 @@ public final class Planner {
     private final ImageCheck images;
     private final StatusMonitor monitor;
     private final Settings settings;
-    private final ApplicationData data;
+    private final DataCheck data;
 
     /** What an operation would leave installed. */
     private record Target(
@@ -88,7 +87,7 @@ public final class Planner {
             @Reference ImageCheck images,
             @Reference StatusMonitor monitor,
             @Reference Settings settings,
-            @Reference ApplicationData data) {
+            @Reference DataCheck data) {
         this.kubernetes = kubernetes;
         this.packages = packages;
         this.helm = helm;
@@ -136,7 +135,8 @@ public final class Planner {
         if (!unsigned.isEmpty()) {
             reportUnsigned(plan, "The signature does not cover " + String.join(", ", unsigned));
         }
-        check(plan, state, rendered);
+        check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, rendered));
+        data.describeValues(plan, state);
         String snapshot = action == Action.UPGRADE ? planSnapshot(plan, state) : "";
         Target target = new Target(
                 source.version(),
@@ -156,15 +156,14 @@ public final class Planner {
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
     private String planSnapshot(PlanBuilder plan, ReleaseState state) throws IOException {
-        boolean covered =
-                data.requireVolumes().covers(state.application().release().namespace());
-        plan.describeSnapshot(covered, data.requireVolumes().current());
+        boolean covered = data.volumes().covers(state.application().release().namespace());
+        plan.describeSnapshot(covered, data.volumes().current());
         return covered ? "upgrade-" + randomId() : "";
     }
 
     /** Returns the values that the next revision starts from. */
     public Values currentValues(ReleaseState state) throws IOException {
-        return state.values(releases, kubernetes, data.requireVolumes().current());
+        return data.values(state);
     }
 
     private Values values(ReleaseState state, SchemaSecrets schema, DeployRequest request, MemoryBudget budget)
@@ -209,7 +208,7 @@ public final class Planner {
                 && signature
                         .filter(one -> one.status() == Signature.Status.TRUSTED)
                         .isPresent();
-        check(plan, state, to.rendered());
+        check(plan, state, to);
         if (!signed && requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }
@@ -256,11 +255,12 @@ public final class Planner {
     public Planned uninstall(ReleaseState state, List<String> erase, Actor actor) throws IOException {
         boolean readable = state.isReadable(releases);
         PlanBuilder plan = readable ? begin(Action.UNINSTALL, state) : beginUnreadable(state);
+        data.checkIdle(plan, state.application());
         Values values = readable ? currentValues(state) : state.lastOperationValues(kubernetes);
         Map<String, String> claims = plan.from().rendered().claims();
         List<Volume> volumes = state.application()
                 .withClaims(claims.keySet())
-                .volumes(data.requireVolumes().current());
+                .volumes(data.volumes().current());
         if (hasFailedToUninstall(state) && state.newest() > 0) {
             plan.warn("The last attempt to uninstall failed, so the chart's hooks are skipped");
         }
@@ -295,7 +295,7 @@ public final class Planner {
         return new PlanBuilder(action, state, state.currentRevision(releases));
     }
 
-    private void check(PlanBuilder plan, ReleaseState state, Rendered rendered) throws IOException {
+    private void check(PlanBuilder plan, ReleaseState state, Revision to) throws IOException {
         ReleaseName release = state.application().release();
         Set<String> occupied = monitor.latest().stream()
                 .filter(status -> status.release().equals(release))
@@ -305,8 +305,8 @@ public final class Planner {
         if (kubernetes.state().isStale()) {
             plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
-        images.check(plan, rendered.images(), kubernetes.nodes(), occupied);
-        plan.compareVolumes(data.requireVolumes().current(), rendered);
+        images.check(plan, to.rendered().images(), kubernetes.nodes(), occupied);
+        data.check(plan, state, to);
     }
 
     /** A hook that fails would otherwise prevent uninstalling forever. */

@@ -108,6 +108,12 @@ public record Application(
         return volumes(all).isEmpty() && last().map(Finished::succeeded).orElse(true);
     }
 
+    /** Returns the namespaces of the chart's claims, and the release's own, in which an operator may create more. */
+    public Set<String> claimNamespaces() {
+        Stream<String> ofClaims = claims.stream().map(claim -> claim.substring(0, claim.indexOf('/')));
+        return Stream.concat(Stream.of(release.namespace()), ofClaims).collect(Collectors.toSet());
+    }
+
     public Application withClaims(Set<String> more) {
         Set<String> all = Stream.concat(claims.stream(), more.stream()).collect(Collectors.toSet());
         return new Application(cluster, release, history, packages, all);

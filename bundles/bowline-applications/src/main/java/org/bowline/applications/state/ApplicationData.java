@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.ApplicationRefusals;
@@ -58,8 +57,21 @@ public final class ApplicationData {
         return Outcome.next(task.at(Phase.APPLY));
     }
 
+    /** See {@link Volumes#runningReplacement}. */
+    public List<String> runningReplacements(Application application) throws RefusedException {
+        Volumes volumes = requireVolumes();
+        return application.claimNamespaces().stream()
+                .flatMap(namespace -> volumes.runningReplacement(namespace).stream())
+                .toList();
+    }
+
+    /** Only the chart's own claims are restored, because another application may share the namespace. */
     public Volumes.Restore planRestore(Application application, String snapshot) throws IOException {
-        return requireVolumes().planRestore(application.release().namespace(), snapshot, claims(application));
+        return requireVolumes()
+                .planRestore(
+                        application.release().namespace(),
+                        snapshot,
+                        claim -> Rendered.match(application.claims(), claim).isPresent());
     }
 
     /** Performs {@link Phase#RESTORE}. */
@@ -80,10 +92,5 @@ public final class ApplicationData {
     public boolean cancelRestore(Task task, StepAttempt attempt) throws IOException {
         return requireVolumes()
                 .cancelRestore(task.request().id(), task.release().namespace(), attempt::check);
-    }
-
-    /** Only the chart's own claims are restored, because another application may share the namespace. */
-    private static Predicate<String> claims(Application application) {
-        return claim -> Rendered.match(application.claims(), claim).isPresent();
     }
 }

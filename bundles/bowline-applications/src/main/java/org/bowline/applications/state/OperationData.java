@@ -1,11 +1,8 @@
 package org.bowline.applications.state;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,13 +13,11 @@ import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.values.Values;
 import org.bowline.base.json.Json;
-import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * The confidential part of an operation. It is stored in a Kubernetes Secret, which is encrypted in etcd and readable
- * on every control-plane node, but never reaches a worker. The data of an application's last operation is kept, so that
- * a new installation gets the passwords that belong to the volumes that were kept.
+ * The confidential part of an operation, stored in {@link PrivateSecrets}. The data of an application's last operation
+ * is kept, so that a failed installation can be repeated with the same values.
  *
  * @param values the values to apply, or those of the revision that is restored or uninstalled
  * @param secrets JSON pointers to the secret values
@@ -36,9 +31,7 @@ public record OperationData(
         Map<String, Digest> digests,
         Map<String, String> claims,
         List<String> log) {
-    private static final String NAMESPACE = "kube-system";
-    private static final String KEY = "operation";
-    private static final String PREFIX = "bowline-operation-";
+    private static final PrivateSecrets SECRETS = new PrivateSecrets("operation");
 
     public static OperationData of(Values values, Map<String, Digest> digests, Map<String, String> claims) {
         return new OperationData(values.unmasked(), values.secrets().keySet(), digests, claims, List.of());
@@ -53,46 +46,27 @@ public record OperationData(
     }
 
     public static Optional<OperationData> read(KubernetesClient api, String operation) throws IOException {
-        Optional<String> encoded = ApiCalls.get(() -> Optional.ofNullable(api.secrets()
-                        .inNamespace(NAMESPACE)
-                        .withName(PREFIX + operation)
-                        .get()))
-                .map(secret -> secret.getData().get(KEY));
-        if (encoded.isEmpty()) {
+        Optional<byte[]> json = SECRETS.read(api, operation);
+        if (json.isEmpty()) {
             return Optional.empty();
         }
         try (MemoryBudget budget = MemoryBudget.open("The data of the operation " + operation)) {
-            return Optional.of(Json.read(Base64.getDecoder().decode(encoded.get()), OperationData.class, budget));
+            return Optional.of(Json.read(json.get(), OperationData.class, budget));
         }
     }
 
     /** Creates or replaces the Secret. */
     public void write(KubernetesClient api, String operation) throws IOException {
-        Secret secret = new SecretBuilder()
-                .withNewMetadata()
-                .withNamespace(NAMESPACE)
-                .withName(PREFIX + operation)
-                .addToLabels("owner", "bowline") // puts its metadata in the cache
-                .endMetadata()
-                .addToData(KEY, Base64.getEncoder().encodeToString(Json.bytes(this)))
-                .build();
-        ApiCalls.run(() -> api.resource(secret).forceConflicts().serverSideApply());
+        SECRETS.write(api, operation, Json.bytes(this));
     }
 
     /** Returns the ids of the operations that have data. */
     public static List<String> list(ClusterState cluster) {
-        return cluster.secrets().in(NAMESPACE).stream()
-                .map(secret -> secret.getMetadata().getName())
-                .filter(name -> name.startsWith(PREFIX))
-                .map(name -> name.substring(PREFIX.length()))
-                .toList();
+        return SECRETS.list(cluster);
     }
 
     public static void delete(KubernetesClient api, String operation) throws IOException {
-        ApiCalls.run(() -> api.secrets()
-                .inNamespace(NAMESPACE)
-                .withName(PREFIX + operation)
-                .delete());
+        SECRETS.delete(api, operation);
     }
 
     @Override

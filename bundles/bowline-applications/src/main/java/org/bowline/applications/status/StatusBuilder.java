@@ -48,7 +48,8 @@ record StatusBuilder(
         }
     }
 
-    ApplicationStatus status(String id) {
+    /** @param ofData the problems with the data in the volumes */
+    ApplicationStatus status(String id, List<Cause> ofData) {
         List<PodState> pods = pods();
         List<PublishedService> services = services();
         List<Assessment> assessments = assess(pods);
@@ -56,7 +57,9 @@ record StatusBuilder(
                 assessments.stream().map(Assessment::workload).toList();
         Stream<Cause> ofWorkloads = assessments.stream().flatMap(one -> one.causes().stream());
         Stream<Cause> ofServices = services.stream().flatMap(one -> one.problem().stream());
-        List<Reason> problems = problems(Stream.concat(ofWorkloads, ofServices).toList());
+        Stream<Cause> ofCluster = Stream.concat(ofWorkloads, ofServices);
+        List<Reason> problems =
+                problems(Stream.concat(ofData.stream(), ofCluster).toList());
         return new ApplicationStatus(
                 id,
                 application.release().name(),

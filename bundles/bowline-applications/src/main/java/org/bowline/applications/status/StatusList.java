@@ -12,6 +12,7 @@ import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.origin.OriginRules;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.ReleaseState;
@@ -64,10 +65,23 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
         Revision newest = last.flatMap(loaded::get).orElse(current);
         ApplicationStatus status = new StatusBuilder(
                         cluster, application, task, current, newest, ownsNamespace(release, all))
-                .status(id(release, all));
+                .status(id(release, all), task == null ? newerData(cluster, state, current) : List.of());
         // The problems may quote secrets of the newest revision, which cannot be removed without reading it.
         Optional<String> unread = last.filter(one -> loaded.get(one).isEmpty()).map(loaded::whyMissing);
         return unread.isPresent() && !status.problems().isEmpty() ? status.unknown(unread.get()) : status;
+    }
+
+    private static List<Cause> newerData(ClusterSnapshot cluster, ReleaseState state, Revision current) {
+        return cluster.volumes().stream()
+                .filter(volume -> current.rendered().hasClaim(volume.claim()))
+                .flatMap(volume -> volume.origin().stream())
+                .filter(origin -> OriginRules.isAhead(origin, state))
+                .map(origin -> new Cause(
+                        Cause.Rank.CANNOT_START,
+                        "The data was written by " + origin.describe()
+                                + ", but Kubernetes has returned to an earlier revision",
+                        "Upgrade to " + origin.version() + ", which also applies the values that belong to the data."))
+                .toList();
     }
 
     /**

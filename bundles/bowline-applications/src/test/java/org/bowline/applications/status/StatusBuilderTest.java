@@ -103,7 +103,7 @@ class StatusBuilderTest {
     }
 
     private ApplicationStatus status(Revision current, Revision newest) {
-        return new StatusBuilder(cluster(), NEW, null, current, newest, true).status("shop");
+        return new StatusBuilder(cluster(), NEW, null, current, newest, true).status("shop", List.of());
     }
 
     private List<String> problems() {
@@ -327,7 +327,7 @@ class StatusBuilderTest {
         Task task = Task.of(SHOP, request(action, base));
 
         assertThat(new StatusBuilder(cluster(), NEW, task, CHART, CHART, true)
-                        .status("shop")
+                        .status("shop", List.of())
                         .health())
                 .isEqualTo(health);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
 import org.bowline.api.identity.HostId;
@@ -32,8 +33,18 @@ public interface Volumes {
      *
      * @param id the name of its PersistentVolume
      * @param bytes the approximate size of its files; empty until its host has measured them
+     * @param origin empty unless an application is known to have written the data
      */
-    record Volume(String id, String claim, HostId host, String hostName, Optional<Long> bytes) {
+    record Volume(
+            String id, String claim, HostId host, String hostName, Optional<Long> bytes, Optional<Origin> origin) {
+        public Volume(String id, String claim, HostId host, String hostName, Optional<Long> bytes) {
+            this(id, claim, host, hostName, bytes, Optional.empty());
+        }
+
+        public Volume withOrigin(Origin other) {
+            return new Volume(id, claim, host, hostName, bytes, Optional.of(other));
+        }
+
         /** Returns the claim's name without its namespace. */
         public String claimName() {
             return claim.substring(claim.indexOf('/') + 1);
@@ -41,8 +52,8 @@ public interface Volumes {
     }
 
     /**
-     * Returns the current volumes, sorted by claim, as the same instance until they change. Works on any host, and does
-     * not block.
+     * Returns the current volumes, sorted by claim, as the same instance until the group's state changes. Works on any
+     * host, and does not block.
      */
     List<Volume> current();
 
@@ -59,6 +70,21 @@ public interface Volumes {
 
     /** Reserves the retained volumes of other storage classes for the next claims with the same names. */
     void reserveForeign(Predicate<String> claims) throws IOException;
+
+    /** The snapshot of one claim. */
+    record SavedData(String claim, String name, Optional<Origin> origin) {}
+
+    /** Returns all snapshots, newest first. Works on any host, and does not block. */
+    List<SavedData> snapshots();
+
+    /** Records what the data in at least one volume belongs to. Later snapshots of these volumes get that origin. */
+    void setOrigin(Set<String> ids, Origin origin) throws IOException;
+
+    /** Returns the ids of the origins of all volumes and snapshots. Works on any host, and does not block. */
+    Set<String> originsInUse();
+
+    /** Returns the title of an operation that is giving claims of the namespace other volumes. Does not block. */
+    Optional<String> runningReplacement(String namespace);
 
     /** Returns whether the namespace has volumes that snapshots are taken of. */
     boolean covers(String namespace) throws IOException;

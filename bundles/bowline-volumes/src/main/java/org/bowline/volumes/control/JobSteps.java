@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.bowline.api.Actor;
@@ -72,6 +73,10 @@ public final class JobSteps implements StepAction<Job> {
         if (BEFORE_SWITCH.contains(job.phase()) && jobs.precedesTakeover(job)) {
             // The job may have been reverted in the lost part of the log, so its copies could lack later writes.
             return Outcome.failed("A takeover interrupted the operation. Start it again");
+        }
+        Optional<String> change = jobs.concurrentChange(run);
+        if (change.isPresent()) {
+            return Outcome.failed("\"" + change.get() + "\" began at the same time. The volumes were not changed");
         }
         return switch (job.phase()) {
             case SNAPSHOTTING -> takeSnapshot(job, attempt);

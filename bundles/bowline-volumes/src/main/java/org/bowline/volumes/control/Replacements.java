@@ -48,6 +48,17 @@ public final class Replacements {
      * @throws RefusedException {@code NOT_FOUND}, or one of the {@link SnapshotRefusals}
      */
     public Prepared prepare(Replacement request) throws IOException {
+        jobs.requireNoApplicationChange(request.namespace());
+        Prepared prepared = prepareUnchecked(request);
+        return new Prepared(prepared.job(), originCheck().describe(prepared.job(), prepared.plan()));
+    }
+
+    private OriginCheck originCheck() throws IOException {
+        return new OriginCheck(jobs, reader.cached().snapshots());
+    }
+
+    /** Like {@link #prepare}, for an application's own operation, which also applies the version of the data. */
+    public Prepared prepareUnchecked(Replacement request) throws IOException {
         jobs.requireIdle(request.namespace());
         VolumePlanner.Decision decision = VolumePlanner.plan(
                 request, reader.live(), reader.freshState().pods().in(request.namespace()), Instant.now());
@@ -81,6 +92,9 @@ public final class Replacements {
                 throw new RefusedException(SnapshotRefusals.FAILED, progress.failure());
             }
         }
-        start(new Replacement(type, namespace, volumes, "", ""), Approval.ANY, Actor.SYSTEM);
+        Prepared prepared = prepare(new Replacement(type, namespace, volumes, "", ""));
+        Approval.ANY.check(prepared.plan());
+        originCheck().requireMatch(prepared.job());
+        jobs.start(Jobs.newId(), prepared.job(), Actor.SYSTEM);
     }
 }

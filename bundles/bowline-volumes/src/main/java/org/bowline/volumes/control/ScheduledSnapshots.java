@@ -34,6 +34,7 @@ final class ScheduledSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledSnapshots.class);
     private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
     private static final Duration MAX_RETRY = Duration.ofMinutes(10);
+    private static final Duration CHANGE_POLL = Duration.ofSeconds(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final SnapshotCatalog catalog;
@@ -70,6 +71,9 @@ final class ScheduledSnapshots {
         if (jobs.running(task.namespace()).isPresent()
                 || running.keySet().stream().anyMatch(task::conflictsWith)) {
             return ReconcileLoop.IDLE;
+        }
+        if (jobs.applicationChange(task.namespace()).isPresent()) { // the data may belong to either version
+            return CHANGE_POLL;
         }
         // The first attempt at a last snapshot also fails if the volume is being erased.
         boolean reportFailure = task.trigger() == Trigger.SCHEDULED || attempts.containsKey(task);
@@ -129,7 +133,8 @@ final class ScheduledSnapshots {
         if (Thread.currentThread().isInterrupted() || !jobs.voters().isFirst()) {
             throw new InterruptedIOException("this node no longer runs the schedule");
         }
-        if (jobs.running(namespace).isPresent()) {
+        if (jobs.running(namespace).isPresent()
+                || jobs.applicationChange(namespace).isPresent()) {
             throw new InterruptedIOException("an operation on its volumes has started");
         }
     }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Snapshot;
@@ -86,7 +87,11 @@ public final class Snapshotter {
 
         Map<Source, Snapshot.Contents> checked = new HashMap<>();
         for (Source volume : volumes) {
-            checked.put(volume, validate(reader.cached(), volume, taken.get(volume.volume()), Instant.now()));
+            Origin origin = catalog.origins().of(volume.volume()).orElse(null);
+            checked.put(
+                    volume,
+                    validate(reader.cached(), volume, taken.get(volume.volume()), Instant.now())
+                            .withOrigin(origin));
         }
         watcher.check();
         record(checked, name, trigger);

@@ -9,10 +9,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.ConditionWait;
+import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operations;
@@ -22,7 +25,9 @@ import org.bowline.base.operation.OperationLog;
 import org.bowline.base.operation.ReadyVoters;
 import org.bowline.base.operation.Run;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.volumes.api.VolumeUser;
 import org.bowline.volumes.api.Volumes.Watcher;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -34,6 +39,7 @@ public final class Jobs extends OperationLog<Job> {
 
     private final Group group;
     private final ReadyVoters voters;
+    private final AtomicReference<@Nullable VolumeUser> user = new AtomicReference<>();
 
     @Activate
     public Jobs(
@@ -63,6 +69,34 @@ public final class Jobs extends OperationLog<Job> {
     /** Returns the nodes that can run jobs. The first of them also runs the schedule. */
     public ReadyVoters voters() {
         return voters;
+    }
+
+    /** Sets the module that changes applications. The caller closes the subscription. */
+    public Subscription register(VolumeUser added) {
+        user.set(added);
+        return () -> user.compareAndSet(added, null);
+    }
+
+    public Optional<VolumeUser> user() {
+        return Optional.ofNullable(user.get());
+    }
+
+    /** Returns the title of a running operation on an application that uses the namespace. */
+    public Optional<String> applicationChange(String namespace) {
+        return user().flatMap(one -> one.runningOperations(namespace).stream().findFirst());
+    }
+
+    /** @throws RefusedException {@link SnapshotRefusals#BUSY} during an {@link #applicationChange} */
+    public void requireNoApplicationChange(String namespace) throws RefusedException {
+        RefusedException.throwIf(applicationChange(namespace).map(title -> new Reason(SnapshotRefusals.BUSY, title)));
+    }
+
+    /** Returns an {@link #applicationChange} that began together with a replacement, which must then yield to it. */
+    public Optional<String> concurrentChange(Run<Job> run) {
+        Job job = run.state();
+        boolean partOfChange = !run.id().startsWith(KIND + "-");
+        boolean mustYield = !partOfChange && job.phase() == Job.Phase.COPYING && job.type() != Job.Type.REBIND;
+        return mustYield ? applicationChange(job.namespace()) : Optional.empty();
     }
 
     public static String newId() {

@@ -58,6 +58,7 @@ public final class SnapshotCatalog {
     private final Slice<Snapshot> snapshots;
     private final Slice<History> heads;
     private final Slice<String> failures;
+    private final VolumeOrigins origins;
     private final Slice<Cluster> clusters;
     private volatile Indexed indexed = new Indexed(Map.of(), new SnapshotIndex(List.of()));
 
@@ -68,6 +69,7 @@ public final class SnapshotCatalog {
         snapshots = group.slice("snapshots", Snapshot.class);
         heads = group.slice("snapshot-catalog", History.class);
         failures = group.slice("snapshot-failures", String.class);
+        origins = new VolumeOrigins(group, this::index);
         clusters = group.slice(Cluster.SLICE, Cluster.class);
     }
 
@@ -110,6 +112,10 @@ public final class SnapshotCatalog {
     /** Returns the highest serial number of any snapshot or assignment. Every change increases it. */
     public long serial() {
         return history().serial();
+    }
+
+    public VolumeOrigins origins() {
+        return origins;
     }
 
     private History history() {

@@ -116,7 +116,7 @@ abstract class VolumeScenario {
             snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
             replacements = new Replacements(kubernetes, reader, jobs);
             steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);
-            service = new ApplicationVolumes(reader, jobs, replacements, eraser, kubernetes, agent.group);
+            service = new ApplicationVolumes(reader, jobs, replacements, eraser, kubernetes, agent.group, catalog);
             snapshots = new Snapshots(agent.group, catalog, jobs, reader, audit);
             monitor = new VolumeMonitor(kubernetes, agent.group, catalog, jobs, reader);
         }

@@ -1,0 +1,79 @@
+package org.bowline.applications.origin;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.bowline.api.DisplayName;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.Application.Finished;
+import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.values.Values;
+import org.bowline.volumes.api.Origin;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which revision data belongs to, and whether another one suits it. Pure functions. */
+public final class OriginRules {
+    private static final int MAX_VERSION = 100; // characters
+
+    private OriginRules() {}
+
+    static Origin originOf(Stored stored, Revision revision) {
+        ReleaseName release = stored.release();
+        String version = DisplayName.sanitise(revision.version(), MAX_VERSION);
+        return new Origin(
+                stored.uid(), release.namespace(), release.name(), version, stored.number(), stored.createdAt());
+    }
+
+    static boolean isOf(Origin origin, ReleaseName release) {
+        return origin.namespace().equals(release.namespace())
+                && origin.application().equals(release.name());
+    }
+
+    /**
+     * Returns whether data belongs to a later revision than any that Helm knows, as after a restore of etcd. The
+     * revisions of a failed operation do not count, because it has returned to the version before it.
+     */
+    public static boolean isAhead(Origin origin, ReleaseState state) {
+        for (Stored revision : state.revisions()) {
+            boolean succeeded = state.application()
+                    .creatorOf(revision.number())
+                    .map(Finished::succeeded)
+                    .orElseGet(revision::wasDeployed);
+            if (revision.uid().equals(origin.id())
+                    || (succeeded && revision.createdAt().isAfter(origin.created()))) {
+                return false;
+            }
+        }
+        return !state.revisions().isEmpty() && isOf(origin, state.application().release());
+    }
+
+    /**
+     * Describes how a revision differs from the one that wrote the data, without quoting a secret.
+     *
+     * @param kept the origin's values, or null if they are lost
+     */
+    static List<String> mismatches(Origin origin, @Nullable KeptValues kept, Revision revision) {
+        List<String> found = new ArrayList<>();
+        if (!origin.version().equals(revision.version())) {
+            found.add("Version %s will run on the data of version %s".formatted(revision.version(), origin.version()));
+        }
+        if (kept == null) {
+            found.add("The values of " + origin.describe() + " are lost, so the passwords may not match the data");
+            return found;
+        }
+        Map<String, String> next = revision.values().declaring(kept.secrets()).secrets();
+        List<String> changed = kept.toValues().secrets().entrySet().stream()
+                .filter(secret -> !secret.getValue().equals(next.get(secret.getKey())))
+                .map(secret -> Values.path(secret.getKey()))
+                .toList();
+        if (!changed.isEmpty()) {
+            found.add("The data was written with another value of " + String.join(", ", changed));
+        } else if (!revision.rendered().secrets().containsAll(kept.credentials())) {
+            found.add(
+                    "The data was written with other passwords in the chart's Secrets. They are not values, so Bowline cannot set them");
+        }
+        return found;
+    }
+}

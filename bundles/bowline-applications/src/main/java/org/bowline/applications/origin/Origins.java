@@ -1,0 +1,172 @@
+package org.bowline.applications.origin;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.applications.helm.Releases;
+import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ApplicationData;
+import org.bowline.applications.state.ApplicationOperations;
+import org.bowline.applications.state.ApplicationSlice;
+import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.state.Task;
+import org.bowline.applications.values.Values;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.api.VolumeUser;
+import org.bowline.volumes.api.Volumes;
+import org.bowline.volumes.api.Volumes.Volume;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Records which revision the data in each volume belongs to, and finds the values for that data. Thread-safe. Calls
+ * block on the API server and the group's commit.
+ */
+@Component(
+        immediate = true,
+        service = {Origins.class, VolumeUser.class})
+public final class Origins implements VolumeUser {
+    private final KubernetesAccess kubernetes;
+    private final ApplicationSlice slice;
+    private final ApplicationOperations operations;
+    private final Releases releases;
+    private final ApplicationData data;
+    private final ValueStore store;
+
+    @Activate
+    public Origins(
+            @Reference KubernetesAccess kubernetes,
+            @Reference ApplicationSlice slice,
+            @Reference ApplicationOperations operations,
+            @Reference Releases releases,
+            @Reference ApplicationData data,
+            @Reference ValueFiles files) {
+        this.kubernetes = kubernetes;
+        this.slice = slice;
+        this.operations = operations;
+        this.releases = releases;
+        this.data = data;
+        store = new ValueStore(kubernetes, files);
+    }
+
+    /** Makes the revision that an operation has just deployed the origin of its volumes. */
+    public void confirm(ReleaseName release) throws IOException {
+        assign(ReleaseState.read(release, slice, releases), true);
+    }
+
+    /** Like {@link #confirm}, but without a confirmed plan. Data that is ahead of the release keeps its origin. */
+    public void update(ReleaseState state) throws IOException {
+        assign(state, false);
+    }
+
+    /** Catches up with other Helm clients, and with volumes that were created or restored after an operation. */
+    void updateIdle(ClusterState cluster) throws IOException {
+        for (List<Stored> cached : Releases.byRelease(cluster.secrets().all()).values()) {
+            ReleaseName release = cached.get(0).release();
+            if (operations.task(release).isEmpty() && !ofOtherRevisions(cached).isEmpty()) {
+                update(ReleaseState.read(release, slice, releases));
+            }
+        }
+    }
+
+    private void assign(ReleaseState state, boolean confirmed) throws IOException {
+        List<Volume> candidates = ofOtherRevisions(state.revisions());
+        if (candidates.isEmpty()) {
+            return;
+        }
+        Stored deployed = state.current().orElseThrow();
+        Revision revision = releases.read(deployed);
+        Set<String> volumes = new HashSet<>();
+        for (Volume volume : candidates) {
+            Optional<Origin> ahead = volume.origin().filter(origin -> OriginRules.isAhead(origin, state));
+            if (confirmed || ahead.isEmpty() || compare(ahead.get(), revision).isEmpty()) {
+                volumes.add(volume.id());
+            }
+        }
+        if (!volumes.isEmpty()) {
+            store.put(deployed.uid(), KeptValues.of(revision));
+            data.requireVolumes().setOrigin(volumes, OriginRules.originOf(deployed, revision));
+        }
+    }
+
+    /** Returns the volumes that the deployed revision uses, but is not the origin of. */
+    private List<Volume> ofOtherRevisions(List<Stored> revisions) throws IOException {
+        Optional<Stored> deployed = Releases.current(revisions).filter(Stored::isDeployed);
+        if (deployed.isEmpty() || !releases.isReadable(deployed.get())) {
+            return List.of();
+        }
+        Rendered rendered = releases.read(deployed.get()).rendered();
+        if (rendered.claims().isEmpty()) {
+            return List.of();
+        }
+        return data.requireVolumes().current().stream()
+                .filter(volume -> rendered.hasClaim(volume.claim()))
+                .filter(volume -> !volume.origin().map(Origin::id).equals(deployed.map(Stored::uid)))
+                .toList();
+    }
+
+    /** Returns the origin whose values the next revision starts from, unless it starts from the release's own. */
+    public Optional<Origin> inherited(ReleaseState state) throws IOException {
+        Volumes volumes = data.requireVolumes();
+        ReleaseName release = state.application().release();
+        boolean installed = state.current().isPresent();
+        Optional<Origin> ofVolume = volumes.current().stream()
+                .flatMap(volume -> volume.origin().stream())
+                .filter(origin -> installed ? OriginRules.isAhead(origin, state) : OriginRules.isOf(origin, release))
+                .max(Comparator.comparing(Origin::created).thenComparing(Origin::revision));
+        if (ofVolume.isPresent() || installed || !state.application().isGone(volumes.current())) {
+            return ofVolume;
+        }
+        return volumes.snapshots().stream()
+                .flatMap(snapshot -> snapshot.origin().stream())
+                .filter(origin -> OriginRules.isOf(origin, release))
+                .findFirst();
+    }
+
+    /** Returns the values that the next revision starts from. */
+    public Values values(ReleaseState state) throws IOException {
+        Optional<Origin> origin = inherited(state);
+        Optional<KeptValues> kept = origin.isPresent() ? store.get(origin.get().id()) : Optional.empty();
+        return kept.isPresent()
+                ? kept.get().toValues()
+                : state.values(releases, kubernetes, data.requireVolumes().current());
+    }
+
+    /** Describes the differences between a revision and the one that wrote some data, as far as they matter. */
+    public List<String> compare(Origin origin, Revision revision) throws IOException {
+        return OriginRules.mismatches(origin, store.get(origin.id()).orElse(null), revision);
+    }
+
+    @Override
+    public List<String> mismatches(String claim, Origin origin) throws IOException {
+        for (List<Stored> revisions :
+                Releases.byRelease(kubernetes.state().secrets().all()).values()) {
+            Stored current = Releases.current(revisions).orElseThrow();
+            if (!releases.isReadable(current)) {
+                if (OriginRules.isOf(origin, current.release())) {
+                    return List.of("The installed release cannot be read, so it was not compared with the data");
+                }
+            } else if (releases.read(current).rendered().hasClaim(claim)) {
+                return current.uid().equals(origin.id()) ? List.of() : compare(origin, releases.read(current));
+            }
+        }
+        return List.of();
+    }
+
+    @Override
+    public List<String> runningOperations(String namespace) {
+        return operations.tasks().values().stream()
+                .filter(task -> slice.get(task.release()).claimNamespaces().contains(namespace))
+                .map(Task::title)
+                .toList();
+    }
+}

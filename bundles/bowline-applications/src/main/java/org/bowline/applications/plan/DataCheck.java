@@ -1,0 +1,79 @@
+package org.bowline.applications.plan;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.origin.OriginRules;
+import org.bowline.applications.origin.Origins;
+import org.bowline.applications.state.Application;
+import org.bowline.applications.state.ApplicationData;
+import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.values.Values;
+import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.api.Volumes;
+import org.bowline.volumes.api.Volumes.Volume;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Tells a plan which data the next revision will run on. Thread-safe. Calls block on the API server. */
+@Component(service = DataCheck.class)
+public final class DataCheck {
+    private final ApplicationData data;
+    private final Origins origins;
+
+    @Activate
+    public DataCheck(@Reference ApplicationData data, @Reference Origins origins) {
+        this.data = data;
+        this.origins = origins;
+    }
+
+    Volumes volumes() throws RefusedException {
+        return data.requireVolumes();
+    }
+
+    /** See {@link Origins#values}. */
+    Values values(ReleaseState state) throws IOException {
+        return origins.values(state);
+    }
+
+    /** Names the origin that {@link #values} has used, if any. */
+    void describeValues(PlanBuilder plan, ReleaseState state) throws IOException {
+        origins.inherited(state).ifPresent(plan::inheritValues);
+    }
+
+    /** Refuses the plan while one of the application's volumes may be getting other data. */
+    void checkIdle(PlanBuilder plan, Application application) throws RefusedException {
+        for (String title : data.runningReplacements(application.withClaims(plan.installedClaims()))) {
+            plan.refuse(ApplicationRefusals.BUSY, "\"" + title + "\" is running");
+        }
+    }
+
+    /** Lists the volumes that a revision starts or stops using, and warns about data that does not suit it. */
+    void check(PlanBuilder plan, ReleaseState state, Revision to) throws IOException {
+        List<Volume> current = volumes().current();
+        checkIdle(plan, state.application().withClaims(to.rendered().claims().keySet()));
+        plan.compareVolumes(current, to.rendered());
+        plan.listEmptyClaims(current, volumes().snapshots(), to.rendered());
+        for (Volume volume : current) {
+            if (!to.rendered().hasClaim(volume.claim())) {
+                continue;
+            }
+            boolean adopted = !plan.from().rendered().hasClaim(volume.claim());
+            Optional<Origin> origin = volume.origin();
+            if (origin.isPresent() && (adopted || OriginRules.isAhead(origin.get(), state))) {
+                origins.compare(origin.get(), to).forEach(text -> plan.warn(volume.claimName() + ": " + text));
+            } else if (adopted) {
+                plan.warn(volume.claimName()
+                        + ": The version and the passwords that the data was written with are unknown");
+            }
+        }
+    }
+
+    Volumes.Restore planRestore(Application application, String snapshot) throws IOException {
+        return data.planRestore(application, snapshot);
+    }
+}

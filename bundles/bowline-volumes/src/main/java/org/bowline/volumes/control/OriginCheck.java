@@ -1,0 +1,75 @@
+package org.bowline.volumes.control;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Plan;
+import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.api.VolumeUser;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.SnapshotIndex;
+import org.bowline.volumes.state.SnapshotRefusals;
+
+/** Compares the snapshots of a restore with the applications that would run on them. Calls block on the API server. */
+record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
+    /** Adds the origins and their differences to a job's plan. */
+    Plan describe(Job job, Plan base) throws IOException {
+        Plan.Builder plan = Plan.titled(base.title()).phrase(base.phrase()).include(base);
+        for (Job.Item item : job.items()) {
+            String claim = item.to().claim();
+            Optional<Origin> origin = restored(item).flatMap(Snapshot::origin);
+            if (origin.isPresent()) {
+                describe(claim, origin.get(), plan);
+            } else if (restored(item).isPresent() && hasApplication(claim)) {
+                plan.warning(claim + ": The version and the passwords that the snapshot was written with are unknown");
+            }
+        }
+        return plan.build();
+    }
+
+    private void describe(String claim, Origin origin, Plan.Builder plan) throws IOException {
+        plan.change(claim, "gets data that was written by " + origin.describe());
+        List<String> mismatches = mismatches(claim, origin);
+        mismatches.forEach(text -> plan.warning(claim + ": " + text).basedOn(text));
+        if (!mismatches.isEmpty()) {
+            plan.warning("To run %s with its own version and values, uninstall %s, restore the snapshot, and install %s"
+                    .formatted(claim, origin.application(), origin.version()));
+        }
+    }
+
+    /** Refuses a restore whose plan nobody reads. A site backup is exempt, because it includes the applications. */
+    void requireMatch(Job job) throws IOException {
+        for (Job.Item item : job.items()) {
+            Optional<Origin> origin = restored(item)
+                    .filter(snapshot -> snapshot.trigger() != Snapshot.Trigger.BACKUP)
+                    .flatMap(Snapshot::origin);
+            List<String> mismatches = origin.isPresent() ? mismatches(item.to().claim(), origin.get()) : List.of();
+            if (!mismatches.isEmpty()) {
+                throw new RefusedException(
+                        SnapshotRefusals.FAILED,
+                        "The restore of %s needs your confirmation with volume:restore. %s"
+                                .formatted(item.to().claim(), String.join(". ", mismatches)));
+            }
+        }
+    }
+
+    private List<String> mismatches(String claim, Origin origin) throws IOException {
+        Optional<VolumeUser> user = jobs.user();
+        return user.isPresent()
+                ? user.get().mismatches(claim, origin)
+                : List.of("The applications module is not running, so the version and the passwords were not compared");
+    }
+
+    private boolean hasApplication(String claim) {
+        return snapshots.ofClaim(claim).stream()
+                .anyMatch(snapshot -> snapshot.origin().isPresent());
+    }
+
+    private Optional<Snapshot> restored(Job.Item item) {
+        return snapshots.find(snapshot -> snapshot.number() == item.snapshot()).stream()
+                .findFirst();
+    }
+}
