@@ -1,5 +1,7 @@
 package org.bowline.itests.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -71,11 +73,21 @@ public final class GuestbookTour implements AutoCloseable {
         ui.menu("Volumes");
         ui.see("Unavailable", "Before an upgrade");
         ui.look("volumes");
+        downloadFromASnapshot();
         ui.press("Restore " + claim + " of " + host);
         ui.see("loses the changes since", "If " + host + " returns");
         ui.look("volume-restore");
         ui.press("Confirm");
         ui.see(Duration.ofMinutes(3), "Restore " + claim + ": completed");
+    }
+
+    private void downloadFromASnapshot() {
+        ui.find("tr:not(:has-text('No reachable host')) button[aria-label^='Files of']")
+                .first()
+                .click();
+        ui.press("Open postgresql");
+        assertThat(ui.download("Download PG_VERSION")).content().matches("\\d+\n");
+        ui.checkAndDismiss("snapshot-files", "pg_wal");
     }
 
     @Override
