@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -34,6 +35,20 @@ final class BlockReader implements Closeable {
     private static final int MAX_PENDING = 32;
     private static final int FINGERPRINT = 16; // bytes
 
+    /** How the blocks of a large file are read. */
+    enum Mode {
+        /** Compresses and stores each changed block. */
+        STORE,
+        /** Like {@link #STORE}, and prepares for {@link #SPOOL}. */
+        REMEMBER,
+        /** Adds patches where possible, which {@link BlockReader#copy} stores later. */
+        SPOOL
+    }
+
+    private interface BufferTask {
+        Optional<Block> run(Buffers own) throws IOException;
+    }
+
     private record Buffers(ByteBuffer direct, byte[] heap, MessageDigest sha) {}
 
     private interface Addition {
@@ -41,14 +56,16 @@ final class BlockReader implements Closeable {
     }
 
     private final ChunkStore store;
+    private final PageSpool spool;
     private final Watcher deadline;
     private final ExecutorService pool = ThreadPools.queued("bowline-snapshot-read", THREADS);
     private final Queue<Buffers> buffers = new ConcurrentLinkedQueue<>();
     private final ByteBuffer small = ByteBuffer.allocateDirect(Block.SIZE);
     private final Queue<Addition> pending = new ArrayDeque<>();
 
-    BlockReader(ChunkStore store, Watcher deadline) {
+    BlockReader(ChunkStore store, PageSpool spool, Watcher deadline) {
         this.store = store;
+        this.spool = spool;
         this.deadline = deadline;
     }
 
@@ -58,12 +75,41 @@ final class BlockReader implements Closeable {
         drain(MAX_PENDING);
     }
 
+    private void add(TreeWriter out, Future<Optional<Block>> block) throws IOException {
+        pending.add(() -> {
+            if (block.get().isPresent()) {
+                out.add(block.get().get());
+            }
+        });
+        drain(MAX_PENDING);
+    }
+
+    /** Copies the current entry of a tree of changes, stores its patches, and moves to the next entry. */
+    void copy(TreeReader changes, TreeWriter out) throws IOException {
+        out.add(changes.entry());
+        for (Block block = changes.nextBlock(); block != null; block = changes.nextBlock()) {
+            add(out, PageSpool.isPatch(block) ? resolve(block) : CompletableFuture.completedFuture(Optional.of(block)));
+        }
+        drain(0);
+        changes.advance();
+    }
+
+    private Future<Optional<Block>> resolve(Block patch) {
+        return submit(own -> {
+            own.direct().put(0, Compression.load(store::read, patch.chunk(), false));
+            spool.apply(patch, own.direct());
+            Block block = store(own, Block.SIZE, patch.index(), null);
+            spool.remember(block, own.direct());
+            return Optional.of(block);
+        });
+    }
+
     /**
      * Adds the blocks of a file to a tree. A file's only block stays queued.
      *
      * @param base an earlier tree; if it is at the same path, its unchanged blocks are reused
      */
-    void read(OpenFile file, FileEntry entry, TreeReader base, TreeWriter out) throws IOException {
+    void read(OpenFile file, FileEntry entry, TreeReader base, TreeWriter out, Mode mode) throws IOException {
         long size = entry.status().size();
         Block old = base.compareTo(entry.path()) == 0 ? base.nextBlock() : null;
 
@@ -77,23 +123,17 @@ final class BlockReader implements Closeable {
             while (old != null && old.index() < index) {
                 old = base.nextBlock();
             }
-            Future<Optional<Block>> block = start(file, size, index, old);
-            pending.add(() -> {
-                if (block.get().isPresent()) {
-                    out.add(block.get().get());
-                }
-            });
-            drain(MAX_PENDING);
+            add(out, start(file, size, index, old, mode));
         }
         if (size > Block.SIZE) {
             drain(0); // the caller closes the file
         }
     }
 
-    private Future<Optional<Block>> start(OpenFile file, long size, long index, @Nullable Block old)
+    private Future<Optional<Block>> start(OpenFile file, long size, long index, @Nullable Block old, Mode mode)
             throws IOException {
         if (size > Block.SIZE) {
-            return pool.submit(() -> read(file, size, index, old));
+            return submit(own -> read(own, file, size, index, old, mode));
         }
         byte[] data = new byte[file.read(small, (int) size, 0)];
         small.get(0, data);
@@ -116,27 +156,49 @@ final class BlockReader implements Closeable {
         }
     }
 
+    private Future<Optional<Block>> submit(BufferTask task) {
+        return pool.submit(() -> {
+            Buffers own = Objects.requireNonNullElseGet(
+                    buffers.poll(),
+                    () -> new Buffers(ByteBuffer.allocateDirect(Block.SIZE), new byte[Block.SIZE], Sha256.digest()));
+            try {
+                return task.run(own);
+            } finally {
+                buffers.add(own);
+            }
+        });
+    }
+
     /** Returns empty if the file has been truncated. */
-    private Optional<Block> read(OpenFile file, long size, long index, @Nullable Block old) throws IOException {
-        Buffers own = Objects.requireNonNullElseGet(
-                buffers.poll(),
-                () -> new Buffers(ByteBuffer.allocateDirect(Block.SIZE), new byte[Block.SIZE], Sha256.digest()));
-        try {
-            long offset = index * Block.SIZE;
-            int length = file.read(own.direct(), (int) Math.min(Block.SIZE, size - offset), offset);
-            if (length == 0) {
-                return Optional.empty();
-            }
-            own.direct().get(0, own.heap(), 0, length);
-            own.sha().update(own.heap(), 0, length);
-            byte[] fingerprint = Arrays.copyOf(own.sha().digest(), FINGERPRINT);
-            if (old != null && Arrays.equals(old.fingerprint(), fingerprint)) {
-                return Optional.of(new Block(index, old.hash(), fingerprint));
-            }
-            return Optional.of(new Block(index, Compression.store(store, own.heap(), length), fingerprint));
-        } finally {
-            buffers.add(own);
+    private Optional<Block> read(Buffers own, OpenFile file, long size, long index, @Nullable Block old, Mode mode)
+            throws IOException {
+        long offset = index * Block.SIZE;
+        int length = file.read(own.direct(), (int) Math.min(Block.SIZE, size - offset), offset);
+        if (length == 0) {
+            return Optional.empty();
         }
+        if (mode == Mode.SPOOL && length == Block.SIZE && old != null && old.fingerprint().length == FINGERPRINT) {
+            Optional<Block> captured = spool.capture(index, own.direct(), old);
+            if (captured.isPresent()) {
+                return captured;
+            }
+        }
+        Block block = store(own, length, index, old);
+        if (mode != Mode.STORE && length == Block.SIZE) {
+            spool.remember(block, own.direct());
+        }
+        return Optional.of(block);
+    }
+
+    /** Stores the start of the direct buffer, unless it equals the old block. */
+    private Block store(Buffers own, int length, long index, @Nullable Block old) throws IOException {
+        own.direct().get(0, own.heap(), 0, length);
+        own.sha().update(own.heap(), 0, length);
+        byte[] fingerprint = Arrays.copyOf(own.sha().digest(), FINGERPRINT);
+        if (old != null && Arrays.equals(old.fingerprint(), fingerprint)) {
+            return new Block(index, old.hash(), fingerprint);
+        }
+        return new Block(index, Compression.store(store, own.heap(), length), fingerprint);
     }
 
     @Override

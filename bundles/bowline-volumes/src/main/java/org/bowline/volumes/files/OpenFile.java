@@ -144,17 +144,18 @@ record OpenFile(int descriptor) implements Closeable {
         return done;
     }
 
-    /** Returns a reflink without a name, which disappears even if the agent is killed; null if that is not possible. */
-    @Nullable
-    OpenFile reflink(OpenFile directory) {
-        int copy = Libc.openat(
-                directory.descriptor, Libc.cString("."), Libc.O_TMPFILE | Libc.O_RDWR | Libc.O_CLOEXEC, 0600);
-        if (copy >= 0 && Libc.ioctl(copy, Libc.FICLONE, descriptor) < 0) {
-            Libc.close(copy);
-            return null;
-        }
-        return copy < 0 ? null : new OpenFile(copy);
-    }
+    /** Creates a file without a name in this directory, which disappears even if the agent is killed; null on failure. */
+@Nullable OpenFile temporaryFile() {
+int file = Libc.openat(descriptor, Libc.cString("."), Libc.O_TMPFILE | Libc.O_RDWR | Libc.O_CLOEXEC, 0600);
+return file < 0 ? null : new OpenFile(file);
+}
+
+/** Returns a temporary reflink of this file; null if that is not possible. */
+@Nullable OpenFile reflink(OpenFile directory) {
+OpenFile copy = directory.temporaryFile();
+if (copy != null && Libc.ioctl(copy.descriptor, Libc.FICLONE, descriptor) < 0) { copy.close(); return null; }
+return copy;
+}
 
     /** Flushes the whole file system that contains this file. */
     void syncFileSystem() throws IOException {

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.volumes.api.Volumes.Watcher;
+import org.bowline.volumes.files.BlockReader.Mode;
 import org.bowline.volumes.tree.Block;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
@@ -31,12 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VolumeScanner implements Closeable {
     private static final Duration TIME_GRANULARITY = Duration.ofMillis(1100); // of ext4 with small inodes
+    private static final Duration BUSY = Duration.ofMinutes(5); // a file that is older will hardly change in a snapshot
     private static final int MAX_NAMES = 20 << 20; // bytes of heap for sorting the directories of one path
     private static final int NAME_OVERHEAD = 52; // bytes of heap
     private static final int MAX_REFLINKS = 500; // each is an open file
 
     private final ChunkStore store;
     private final OpenFile directory;
+    private final PageSpool spool;
     private final BlockReader blocks;
     private final Map<String, OpenFile> reflinks = new HashMap<>();
     private Digest root;
@@ -48,25 +51,47 @@ public final class VolumeScanner implements Closeable {
 
     /** @param base a complete earlier tree of the directory, or null */
     public VolumeScanner(ChunkStore store, Path directory, @Nullable Digest base) throws IOException {
+        this(store, directory, base, new PageChecksums());
+    }
+
+    /** @param checksums shared by the scanners that are open at the same time, which limits their memory */
+    public VolumeScanner(ChunkStore store, Path directory, @Nullable Digest base, PageChecksums checksums)
+            throws IOException {
         this.store = store;
         changes = new TreeWriter(store).finish();
         root = base == null ? changes : base;
         this.directory = OpenFile.open(Libc.raw(directory), 0);
-        blocks = new BlockReader(store, this::checkDeadline);
+        spool = new PageSpool(checksums);
+        blocks = new BlockReader(store, spool, this::checkDeadline);
     }
 
     /** Stores the changes so far, which shortens the next {@link #scan}. */
     public void copy() throws IOException {
-        flushedAt = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - TIME_GRANULARITY.toMillis());
-        directory.syncFileSystem();
-        changes = new Scan(0).run();
+        flush();
+        changes = new Scan(false).run();
         merge();
     }
 
-    /** Captures the remaining changes. Large files are only reflinked if the file system supports that. */
+    /** Like a second {@link #copy}, but returns how long a {@link #scan} would have taken. */
+    public Duration rehearse() throws IOException {
+        flush();
+        long start = System.nanoTime();
+        scan(() -> {});
+        Duration taken = Duration.ofNanos(System.nanoTime() - start);
+        merge();
+        return taken;
+    }
+
+    private void flush() throws IOException {
+        flushedAt = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() - TIME_GRANULARITY.toMillis());
+        directory.syncFileSystem();
+    }
+
+    /** Captures the remaining changes. Large files are only reflinked, or else their changed pages are spooled. */
     public void scan(Watcher pauseLimit) throws IOException {
         deadline = pauseLimit;
-        changes = new Scan(MAX_REFLINKS).run();
+        spool.open(directory);
+        changes = new Scan(true).run();
         deadline = () -> {};
     }
 
@@ -87,13 +112,13 @@ public final class VolumeScanner implements Closeable {
                 base.copyTo(out);
             }
             if (entry.status().isSupported()) {
-                changed.copyTo(out);
+                blocks.copy(changed, out);
             } else {
                 changed.advance();
             }
             try (OpenFile reflink = reflinks.remove(entry.path())) {
                 if (reflink != null) {
-                    blocks.read(reflink, entry, base, out);
+                    blocks.read(reflink, entry, base, out, Mode.STORE);
                 }
             }
             if (base.compareTo(entry.path()) == 0) {
@@ -108,6 +133,7 @@ public final class VolumeScanner implements Closeable {
 
     private Digest replaceRoot(Digest next) throws IOException {
         root = next;
+        spool.close();
         changes = new TreeWriter(store).finish();
         return root;
     }
@@ -128,11 +154,13 @@ public final class VolumeScanner implements Closeable {
     private final class Scan {
         private final TreeReader base = new TreeReader(store, root);
         private final TreeWriter out = new TreeWriter(store);
+        private final boolean paused;
         private int reflinksLeft;
         private int namesLeft = MAX_NAMES;
 
-        Scan(int maxReflinks) throws IOException {
-            reflinksLeft = maxReflinks;
+        Scan(boolean paused) throws IOException {
+            this.paused = paused;
+            reflinksLeft = paused ? MAX_REFLINKS : 0;
         }
 
         Digest run() throws IOException {
@@ -231,8 +259,15 @@ public final class VolumeScanner implements Closeable {
                         return;
                     }
                 }
-                blocks.read(file, entry, base, out);
+                blocks.read(file, entry, base, out, mode(entry.status()));
             }
+        }
+
+        private Mode mode(FileStatus status) {
+            if (paused) {
+                return Mode.SPOOL;
+            }
+            return status.modified() > flushedAt - BUSY.toNanos() ? Mode.REMEMBER : Mode.STORE;
         }
     }
 
@@ -241,5 +276,6 @@ public final class VolumeScanner implements Closeable {
         blocks.close();
         reflinks.values().forEach(OpenFile::close);
         directory.close();
+        spool.close();
     }
 }

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.volumes.files.PageChecksums;
 import org.bowline.volumes.files.VolumeScanner;
 import org.bowline.volumes.state.Snapshot;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 /** One crash-consistent snapshot of several volumes on this host. Not thread-safe; the owner closes it. */
 final class Capture implements Closeable {
     private static final int ATTEMPTS = 5;
+    private static final int REHEARSALS = 2;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private final ChunkStore store;
     private final Map<String, VolumeScanner> scanners = new TreeMap<>(); // by volume
+    private final PageChecksums checksums = new PageChecksums();
     private Instant time = Instant.now();
     private Duration pause = Duration.ZERO;
 
@@ -39,14 +42,19 @@ final class Capture implements Closeable {
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " does not exist");
         }
-        scanners.put(volume, new VolumeScanner(store, directory, base));
+        scanners.put(volume, new VolumeScanner(store, directory, base, checksums));
     }
 
     /** Returns the contents of each volume, which are then on disk. */
     Map<String, Snapshot.Contents> run(List<PodFreezer.Hook> hooks, Duration maxPause) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            long start = System.nanoTime();
             for (VolumeScanner scanner : scanners.values()) {
                 scanner.copy();
+            }
+            boolean slow = System.nanoTime() - start >= maxPause.toNanos(); // a scan does less work than a copy
+            if (slow && !isUnmounted()) {
+                rehearse(maxPause);
             }
             boolean consistent = scanWhilePaused(hooks, maxPause);
             Map<String, Snapshot.Contents> contents = new HashMap<>();
@@ -65,6 +73,26 @@ final class Capture implements Closeable {
         throw new IOException("the pods could not be paused, because they kept starting or stopping");
     }
 
+    /** Scans while the pods run, and throws if that takes too long, so that they are not paused in vain. */
+    private void rehearse(Duration maxPause) throws IOException {
+        for (int attempt = 0; attempt < REHEARSALS; attempt++) { // the first one also catches up with a long copy
+            Duration needed = Duration.ZERO;
+            for (VolumeScanner scanner : scanners.values()) {
+                needed = needed.plus(scanner.rehearse());
+            }
+            if (needed.compareTo(maxPause) < 0) {
+                return;
+            }
+        }
+        throw tooLong(maxPause);
+    }
+
+    private static IOException tooLong(Duration maxPause) {
+        return new IOException(
+                "the pods would be paused for more than %d s. Raise maxPauseSeconds, or use a file system with reflinks"
+                        .formatted(maxPause.toSeconds()));
+    }
+
     /** Returns false if a pod has started or stopped, and so may have written during the scan. */
     private boolean scanWhilePaused(List<PodFreezer.Hook> hooks, Duration maxPause) throws IOException {
         Optional<Set<Path>> pods = PodFreezer.findPods(scanners.keySet());
@@ -80,9 +108,7 @@ final class Capture implements Closeable {
             for (VolumeScanner scanner : scanners.values()) {
                 scanner.scan(() -> {
                     if (freezer.hasExpired()) {
-                        throw new IOException(
-                                "the pods would be paused for more than %d s. Raise maxPauseSeconds, or use a file system with reflinks"
-                                        .formatted(maxPause.toSeconds()));
+                        throw tooLong(maxPause);
                     }
                 });
             }
@@ -101,6 +127,10 @@ final class Capture implements Closeable {
         for (VolumeScanner scanner : scanners.values()) {
             scanner.scan(() -> {});
         }
+        return isUnmounted();
+    }
+
+    private boolean isUnmounted() throws IOException {
         return PodFreezer.findPods(scanners.keySet()).filter(Set::isEmpty).isPresent();
     }
 

@@ -44,7 +44,7 @@ class VolumeScannerTest {
         volume = Files.createDirectory(temporary.resolve("volume"));
     }
 
-    private static String run(Path directory, String script) throws Exception {
+    static String run(Path directory, String script) throws Exception {
         Process shell = new ProcessBuilder("sh", "-ec", script)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -106,6 +106,42 @@ class VolumeScannerTest {
 
         assertThat(store.space().used() - used).isBetween(1L * Block.SIZE, 2L * Block.SIZE);
         assertThat(extract(second).resolve("table")).hasSameBinaryContentAs(volume.resolve("table"));
+    }
+
+    @Test
+    void storesTheChangesOfALargeFileOnlyAfterThePause() throws Exception {
+        run(volume, "head -c 8000000 /dev/urandom >table");
+        try (VolumeScanner scanner = new VolumeScanner(store, volume, null)) {
+            scanner.copy();
+            run(volume, "echo early | dd of=table bs=1 seek=3000000 conv=notrunc");
+            scanner.rehearse();
+            run(
+                    volume,
+                    "for at in 0 16383 262143 3000000 3100000; do echo row | dd of=table bs=1 seek=$at conv=notrunc; done");
+            Path expected = Files.copy(volume.resolve("table"), temporary.resolve("expected"));
+            long used = store.space().used();
+
+            scanner.scan(() -> {});
+
+            assertThat(store.space().used() - used).isLessThan(Block.SIZE);
+            run(volume, "dd if=/dev/zero of=table bs=1M count=8 conv=notrunc");
+            assertThat(extract(scanner.merge()).resolve("table")).hasSameBinaryContentAs(expected);
+        }
+    }
+
+    @Test
+    void capturesLargeFilesThatGrowShrinkOrFillTheirHoles() throws Exception {
+        run(volume, """
+                for name in grows shrinks rewritten; do head -c 2000000 /dev/urandom >$name; done
+                head -c 2M /dev/zero >zeros; dd if=/dev/urandom of=sparse bs=1M seek=2 count=1
+                """);
+
+        Digest root = snapshot(null, """
+                cat shrinks >>grows; truncate -s 700000 shrinks; head -c 2000000 /dev/urandom >rewritten
+                for name in zeros sparse; do echo row | dd of=$name bs=1 seek=300000 conv=notrunc; done
+                """);
+
+        assertThat(run(extract(root), LIST)).isEqualTo(run(volume, LIST));
     }
 
     @Test
