@@ -21,13 +21,13 @@ import org.bowline.base.operation.Run;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes;
-import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.ForeignVolumes;
 import org.bowline.volumes.control.Replacement;
 import org.bowline.volumes.control.Replacements;
 import org.bowline.volumes.control.VolumeEraser;
 import org.bowline.volumes.control.VolumeIndex;
+import org.bowline.volumes.state.DiskReport;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
@@ -57,6 +57,7 @@ public final class ApplicationVolumes implements Volumes {
     private final KubernetesAccess kubernetes;
     private final Group group;
     private final SnapshotCatalog catalog;
+    private final SpaceMonitor space;
 
     // The last result of current(), and what it was derived from. Guarded by this.
     private List<Volume> listed = List.of();
@@ -74,7 +75,8 @@ public final class ApplicationVolumes implements Volumes {
             @Reference VolumeEraser eraser,
             @Reference KubernetesAccess kubernetes,
             @Reference Group group,
-            @Reference SnapshotCatalog catalog) {
+            @Reference SnapshotCatalog catalog,
+            @Reference SpaceMonitor space) {
         this.reader = reader;
         this.jobs = jobs;
         this.replacements = replacements;
@@ -82,17 +84,19 @@ public final class ApplicationVolumes implements Volumes {
         this.kubernetes = kubernetes;
         this.group = group;
         this.catalog = catalog;
+        this.space = space;
     }
 
     @Override
     public synchronized List<Volume> current() {
         GroupView view = group.view();
         VolumeIndex index = reader.recorded();
-        List<Object> inputs = List.of(index, view.id(), view.revision());
+        Map<HostId, DiskReport> disks = space.reports();
+        List<Object> inputs = List.of(index, disks, view.id(), view.revision());
         if (!inputs.equals(listedFrom)) {
             listed = index.all().stream()
                     .filter(VolumeIndex.Volume::isCurrent)
-                    .map(volume -> describe(volume, view))
+                    .map(volume -> describe(volume, view, disks))
                     .map(volume -> catalog.origins()
                             .of(volume.id())
                             .map(volume::withOrigin)
@@ -103,14 +107,16 @@ public final class ApplicationVolumes implements Volumes {
         return listed;
     }
 
-    private static Volume describe(VolumeIndex.Volume volume, GroupView view) {
+    private static Volume describe(VolumeIndex.Volume volume, GroupView view, Map<HostId, DiskReport> disks) {
         Source source = volume.source();
         return new Volume(
                 source.volume(),
                 source.claim(),
                 source.host(),
                 view.name(source.host()),
-                Optional.ofNullable(volume.bytes()));
+                Optional.ofNullable(volume.bytes()),
+                Optional.empty(),
+                SpaceMonitor.whyStopped(source, disks, view.name(source.host())));
     }
 
     @Override

@@ -40,6 +40,10 @@ record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volu
     /** Like {@link PodState#cause}, but blames the host that has the pod's data, because it cannot run elsewhere. */
     Optional<Cause> rootCause(PodState pod) {
         Optional<Cause> own = pod.cause();
+        Optional<Cause> stopped = own.flatMap(cause -> stoppedVolume(pod));
+        if (stopped.isPresent()) {
+            return stopped;
+        }
         boolean hasHost = !pod.lost() && !pod.hostName().isEmpty();
         if (own.isEmpty() || hasHost) {
             return own;
@@ -50,6 +54,15 @@ record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volu
                 .flatMap(volume -> missingHost(volume, pod).stream())
                 .findFirst()
                 .or(() -> own);
+    }
+
+    private Optional<Cause> stoppedVolume(PodState pod) {
+        Set<String> claims = ClaimRefs.mountedBy(pod.pod());
+        return volumes.stream()
+                .filter(volume -> claims.contains(volume.claim()))
+                .flatMap(volume -> volume.stopped().stream())
+                .findFirst()
+                .map(why -> new Cause(Rank.HOST, why.detail(), why.fix()));
     }
 
     private Optional<Cause> missingHost(Volume volume, PodState pod) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ConsumerType;
@@ -34,15 +35,22 @@ public interface Volumes {
      * @param id the name of its PersistentVolume
      * @param bytes the approximate size of its files; empty until its host has measured them
      * @param origin empty unless an application is known to have written the data
+     * @param stopped why its host does not let its pods run
      */
     record Volume(
-            String id, String claim, HostId host, String hostName, Optional<Long> bytes, Optional<Origin> origin) {
+            String id,
+            String claim,
+            HostId host,
+            String hostName,
+            Optional<Long> bytes,
+            Optional<Origin> origin,
+            Optional<Reason> stopped) {
         public Volume(String id, String claim, HostId host, String hostName, Optional<Long> bytes) {
-            this(id, claim, host, hostName, bytes, Optional.empty());
+            this(id, claim, host, hostName, bytes, Optional.empty(), Optional.empty());
         }
 
         public Volume withOrigin(Origin other) {
-            return new Volume(id, claim, host, hostName, bytes, Optional.of(other));
+            return new Volume(id, claim, host, hostName, bytes, Optional.of(other), stopped);
         }
 
         /** Returns the claim's name without its namespace. */

@@ -24,12 +24,21 @@ final class Libc {
     static final int O_RDWR = 02;
     static final int O_CREAT = 0100;
     static final int O_EXCL = 0200;
+    static final int O_NONBLOCK = 04000;
     static final int O_NOFOLLOW = Platform.isARM() ? 0100000 : 0400000;
     static final int O_CLOEXEC = 02000000;
     static final int O_PATH = 010000000;
     static final int O_TMPFILE = 020000000 | (Platform.isARM() ? 040000 : 0200000);
     static final int STATX_BASIC_STATS = 0x7ff;
     static final int SEEK_DATA = 3;
+    static final int SEEK_HOLE = 4;
+    static final int PUNCH_HOLE = 3; // with FALLOC_FL_KEEP_SIZE
+    static final int FADV_DONTNEED = 4;
+    static final int F_WRLCK = 1;
+    static final int F_SETSIG = 10;
+    static final int F_SETLEASE = 1024;
+    static final int F_GETLEASE = 1025;
+    static final int SIGURG = 23;
     static final long FICLONE = 0x40049409L;
     static final int ENOENT = 2;
     static final int ENXIO = 6;
@@ -112,6 +121,26 @@ final class Libc {
 
     static int ioctl(int file, long request, long argument) {
         return callInt("ioctl", file, request, argument);
+    }
+
+    static int fcntl(int file, int command, long argument) {
+        return callInt("fcntl", file, command, argument);
+    }
+
+    static int fallocate(int file, int mode, long offset, long length) {
+        return callInt("fallocate", file, mode, offset, length);
+    }
+
+    static int ftruncate(int file, long size) {
+        return callInt("ftruncate", file, size);
+    }
+
+    static int fadvise(int file, int advice) {
+        return callInt("posix_fadvise", file, 0L, 0L, advice);
+    }
+
+    static int statvfs(byte[] path, long[] status) {
+        return callInt("statvfs", path, status);
     }
 
     static int syncfs(int file) {

@@ -21,6 +21,9 @@ record OpenFile(int descriptor) implements Closeable {
         void accept(String name) throws IOException;
     }
 
+    /** @param links the number of names that share the bytes, at least 1 */
+    record Allocation(int type, long bytes, int links) {}
+
     static OpenFile open(String path, int flags) throws IOException {
         return new OpenFile((int) Libc.check(
                 Libc.openat(Libc.AT_FDCWD, Libc.cString(path), flags | Libc.O_CLOEXEC, 0600), "open a file"));
@@ -38,8 +41,8 @@ record OpenFile(int descriptor) implements Closeable {
         return "/proc/self/fd/" + descriptor;
     }
 
-    /** Returns the status of a directory entry, or of this file if the name is empty. */
-    FileStatus status(String name) throws IOException {
+    /** Returns zeros if the file is gone. */
+    private ByteBuffer statx(String name) throws IOException {
         ByteBuffer out = ByteBuffer.allocate(256).order(ByteOrder.nativeOrder()); // struct statx
         int result = Libc.statx(
                 descriptor,
@@ -47,10 +50,26 @@ record OpenFile(int descriptor) implements Closeable {
                 Libc.AT_SYMLINK_NOFOLLOW | Libc.AT_EMPTY_PATH,
                 Libc.STATX_BASIC_STATS,
                 out.array());
-        if (Libc.failedWith(result, Libc.ENOENT)) {
-            return FileStatus.DELETED;
+        if (!Libc.failedWith(result, Libc.ENOENT)) {
+            Libc.check(result, "read the status of a file");
         }
-        Libc.check(result, "read the status of a file");
+        return out;
+    }
+
+    /** Like {@link #status}, but returns the space on the disk. */
+    Allocation allocation(String name) throws IOException {
+        ByteBuffer out = statx(name);
+        int type = out.getChar(28) & 0170000;
+        return new Allocation(
+                type, out.getLong(48) * 512, type == FileStatus.DIRECTORY ? 1 : Math.max(1, out.getInt(16)));
+    }
+
+    /**
+     * Returns the status of a directory entry, or of this file if the name is empty; {@link FileStatus#DELETED} if it
+     * is gone.
+     */
+    FileStatus status(String name) throws IOException {
+        ByteBuffer out = statx(name);
         long size = out.getLong(40);
         return new FileStatus(
                 out.getChar(28),
@@ -129,7 +148,19 @@ record OpenFile(int descriptor) implements Closeable {
 
     /** Returns the first offset from the given one that is not in a hole, or {@code Long.MAX_VALUE}. */
     long nextData(long offset) throws IOException {
-        long next = Libc.lseek(descriptor, offset, Libc.SEEK_DATA);
+        return seek(offset, Libc.SEEK_DATA);
+    }
+
+    /**
+     * The opposite of {@link #nextData}. Blocks that have never been written count as holes, and so does the end of the
+     * file.
+     */
+    long nextHole(long offset) throws IOException {
+        return seek(offset, Libc.SEEK_HOLE);
+    }
+
+    private long seek(long offset, int whence) throws IOException {
+        long next = Libc.lseek(descriptor, offset, whence);
         return Libc.failedWith(next, Libc.ENXIO) ? Long.MAX_VALUE : Libc.check(next, "seek in a file");
     }
 
@@ -144,18 +175,25 @@ record OpenFile(int descriptor) implements Closeable {
         return done;
     }
 
-    /** Creates a file without a name in this directory, which disappears even if the agent is killed; null on failure. */
-@Nullable OpenFile temporaryFile() {
-int file = Libc.openat(descriptor, Libc.cString("."), Libc.O_TMPFILE | Libc.O_RDWR | Libc.O_CLOEXEC, 0600);
-return file < 0 ? null : new OpenFile(file);
-}
+    /**
+     * Creates a file without a name in this directory, which disappears even if the agent is killed; null on failure.
+     */
+    @Nullable
+    OpenFile temporaryFile() {
+        int file = Libc.openat(descriptor, Libc.cString("."), Libc.O_TMPFILE | Libc.O_RDWR | Libc.O_CLOEXEC, 0600);
+        return file < 0 ? null : new OpenFile(file);
+    }
 
-/** Returns a temporary reflink of this file; null if that is not possible. */
-@Nullable OpenFile reflink(OpenFile directory) {
-OpenFile copy = directory.temporaryFile();
-if (copy != null && Libc.ioctl(copy.descriptor, Libc.FICLONE, descriptor) < 0) { copy.close(); return null; }
-return copy;
-}
+    /** Returns a temporary reflink of this file; null if that is not possible. */
+    @Nullable
+    OpenFile reflink(OpenFile directory) {
+        OpenFile copy = directory.temporaryFile();
+        if (copy != null && Libc.ioctl(copy.descriptor, Libc.FICLONE, descriptor) < 0) {
+            copy.close();
+            return null;
+        }
+        return copy;
+    }
 
     /** Flushes the whole file system that contains this file. */
     void syncFileSystem() throws IOException {

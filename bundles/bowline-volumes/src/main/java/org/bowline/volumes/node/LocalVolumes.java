@@ -5,23 +5,20 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
+import org.bowline.volumes.files.DiskUsage;
 import org.bowline.volumes.state.StoredVolume;
 import org.bowline.volumes.state.StoredVolume.Stage;
 import org.jspecify.annotations.Nullable;
@@ -190,24 +187,8 @@ public final class LocalVolumes {
 
     /** Returns {@link StoredVolume#bytes}, for which it reads the metadata of all files. */
     long measure(String id) throws IOException {
-        LongAdder bytes = new LongAdder();
-        Files.walkFileTree(data(id), new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                bytes.add(attributes.size());
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException e) {
-                return FileVisitResult.CONTINUE; // the application deleted the file during the walk
-            }
-        });
-        return Math.max(
-                0,
-                new BigDecimal(bytes.sum())
-                        .round(new MathContext(2, RoundingMode.UP))
-                        .longValue());
+        long bytes = Files.isDirectory(data(id)) ? DiskUsage.of(data(id)).bytes() : 0;
+        return new BigDecimal(bytes).round(new MathContext(2, RoundingMode.UP)).longValue();
     }
 
     /**

@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.base.process.FileTree;
@@ -29,12 +27,10 @@ import org.slf4j.LoggerFactory;
 final class PodFreezer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PodFreezer.class);
     private static final Path SCRIPTS = Path.of("/run/bowline-snapshots");
-    private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
-    private static final boolean V2 = Files.exists(CGROUPS.resolve("cgroup.controllers"));
+    private static final boolean V2 = PodCgroups.V2;
     private static final String CONTROL = V2 ? "cgroup.freeze" : "freezer.state";
     private static final String THAWED = V2 ? "0" : "THAWED";
-    private static final Pattern MOUNT =
-            Pattern.compile("/pods/([0-9a-f-]{36})/volumes/kubernetes\\.io~local-volume/(\\S+) ");
+
     private static final int HOOK_TIMEOUT = 60; // seconds
     private static final int MAX_OUTPUT = 1 << 20; // bytes; the script prints at most 150 for each hook
 
@@ -70,22 +66,8 @@ final class PodFreezer implements Closeable {
 
     /** Returns the cgroups of the pods that have mounted one of the volumes, or empty if one has none yet. */
     static Optional<Set<Path>> findPods(Set<String> volumes) throws IOException {
-        Set<String> pods = MOUNT.matcher(String.join(
-                        "\n", Files.readAllLines(Path.of("/proc/self/mountinfo"), StandardCharsets.ISO_8859_1)))
-                .results()
-                .filter(mount -> volumes.contains(mount.group(2)))
-                .map(mount -> mount.group(1))
-                .collect(Collectors.toSet());
-        Path top = V2 ? CGROUPS : CGROUPS.resolve("freezer");
-        Set<Path> found = new HashSet<>();
-        for (String pod : pods) {
-            for (String qos : List.of("", "burstable", "besteffort")) { // the kubelet's names with cgroupfs and systemd
-                String slice = qos.isEmpty() ? "kubepods" : "kubepods-%1$s.slice/kubepods-%1$s".formatted(qos);
-                found.add(top.resolve("kubepods").resolve(qos).resolve("pod" + pod));
-                found.add(top.resolve("kubepods.slice/" + slice + "-pod" + pod.replace('-', '_') + ".slice"));
-            }
-        }
-        found.removeIf(Files::notExists);
+        Set<String> pods = PodCgroups.mounting(volumes);
+        Set<Path> found = PodCgroups.of(pods, "freezer");
         return Optional.of(found).filter(all -> all.size() >= pods.size());
     }
 

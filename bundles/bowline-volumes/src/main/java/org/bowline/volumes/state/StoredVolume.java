@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a host reports about a volume on its disk. Untrusted.
  *
  * @param claim the claim that it was created for, as {@code namespace/name}
- * @param bytes the size of its files, rounded up to two significant digits so that it rarely changes; null until
+ * @param bytes the disk space of its files, rounded up to two significant digits so that it rarely changes; null until
  *     measured
  */
 public record StoredVolume(

@@ -28,6 +28,7 @@ import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.ApplicationVolumes;
 import org.bowline.volumes.Snapshots;
+import org.bowline.volumes.SpaceMonitor;
 import org.bowline.volumes.TestSite;
 import org.bowline.volumes.VolumeMonitor;
 import org.bowline.volumes.api.Volumes;
@@ -116,7 +117,15 @@ abstract class VolumeScenario {
             snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
             replacements = new Replacements(kubernetes, reader, jobs);
             steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);
-            service = new ApplicationVolumes(reader, jobs, replacements, eraser, kubernetes, agent.group, catalog);
+            service = new ApplicationVolumes(
+                    reader,
+                    jobs,
+                    replacements,
+                    eraser,
+                    kubernetes,
+                    agent.group,
+                    catalog,
+                    new SpaceMonitor(agent.group, agent.presence, reader));
             snapshots = new Snapshots(agent.group, catalog, jobs, reader, audit);
             monitor = new VolumeMonitor(kubernetes, agent.group, catalog, jobs, reader);
         }
