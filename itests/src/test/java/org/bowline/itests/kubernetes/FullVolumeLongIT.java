@@ -103,4 +103,20 @@ class FullVolumeLongIT extends ApplicationScenario {
         awaitRestart(() -> inFilesPod("true"));
         assertThat(containers("guestbook")).isEqualTo(others);
     }
+
+    @Test
+    @Order(3)
+    void aSnapshotThatNeedsTooLongAPauseFailsBeforeItPausesThePod() throws Exception {
+        shell(edge(1), "site:config-set bowline.snapshots maxPauseSeconds=1 intervalMinutes=600 -y");
+        inFilesPod(
+                "for d in a b c d; do mkdir /first/$d; cd /first/$d; seq 100000 | xargs touch; done; : >/first/hooks");
+
+        assertThatIOException()
+                .isThrownBy(() -> site.complete("/volumes/files/snapshots", Map.of()))
+                .withMessageContaining("maxPauseSeconds");
+
+        assertThat(inFilesPod("cat /first/hooks"))
+                .as("the hooks around the pause")
+                .isEmpty();
+    }
 }
