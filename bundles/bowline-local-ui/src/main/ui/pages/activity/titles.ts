@@ -11,6 +11,7 @@ export const AUDIT_TITLES: Record<string, string> = {
   'cluster.credentials': 'Node credentials viewed',
   'cluster.delete': 'Cluster deleted',
   'cluster.remove': 'Node removed from the cluster',
+  'cluster.remove-cancel': 'Cancellation of a node removal',
   'cluster.replace': 'Cluster node replaced',
   'cluster.restart': 'Cluster node restarted',
   'cluster.rollback': 'Cluster rolled back',

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.cluster.ClusterView;
@@ -35,6 +36,7 @@ final class ClusterProgress {
     private final String name;
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
+    private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
     private String verb = "Create";
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
@@ -108,6 +110,7 @@ final class ClusterProgress {
     /** Restarts the operation for a new change, keeping the nodes that remained after the previous change. */
     private void begin(Instant at) {
         since = at;
+        leaving.clear();
         ended = Optional.empty();
         steps.values().removeIf(step -> step.message().equals(LEFT));
         List.copyOf(steps.keySet()).forEach(host -> step(host, Status.IN_PROGRESS, ""));
@@ -138,6 +141,9 @@ final class ClusterProgress {
         Set<HostId> removed = new HashSet<>(steps.keySet());
         for (ClusterView.Node node : cluster.nodes()) {
             removed.remove(node.host());
+            if (node.state() == NodeState.LEAVING) {
+                leaving.add(node.host());
+            }
             Step before = steps.get(node.host());
             boolean done = before != null && before.status() == Status.COMPLETED;
             if (ended.isEmpty() || !done) {
@@ -146,6 +152,7 @@ final class ClusterProgress {
             }
         }
         removed.forEach(host -> step(host, Status.COMPLETED, LEFT));
+        leaving.removeAll(removed);
     }
 
     private static Status status(NodeState state) {
@@ -195,15 +202,17 @@ final class ClusterProgress {
     private Operation operation(Optional<Details> cluster) {
         boolean forming =
                 cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
+        boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
+        Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(
                 id,
                 "cluster",
                 verb + " cluster " + name,
-                ended.isPresent() ? Status.COMPLETED : Status.IN_PROGRESS,
+                ended.isPresent() ? outcome : Status.IN_PROGRESS,
                 since,
                 ended,
                 List.copyOf(steps.values()),
-                Optional.empty(),
+                cancelled ? Optional.of(new Reason("The removal was cancelled", "")) : Optional.empty(),
                 forming ? Optional.of("Deletes the cluster and returns its hosts to Ready.") : Optional.empty());
     }
 }

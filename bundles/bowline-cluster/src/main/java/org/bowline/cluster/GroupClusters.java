@@ -20,12 +20,11 @@ import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.LogPage;
@@ -96,6 +95,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<RoleDriver> drivers = List.of();
 
+    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile List<ClusterStorage> storages = List.of();
+
     private final Group group;
     private final Presence presence;
     private final Catalog catalog;
@@ -103,7 +105,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private final Audit audit;
     private final Supplier<List<HostRow>> hosts;
     private final ClusterSlices slices;
-    private final RoleDrivers availableDrivers = new RoleDrivers(() -> drivers);
+    private final RoleDrivers availableDrivers = new RoleDrivers(() -> drivers, () -> storages);
     private final ClusterSecrets secrets;
     private final ClusterWriter writer;
     private final RoleReconciler hostRole;
@@ -319,22 +321,28 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     @Override
     public List<Operation> operations() {
         Snapshot snapshot = slices.snapshot();
-        return history.update(snapshot.view(), view(snapshot));
+        return history.update(snapshot.view(), view(snapshot)).stream()
+                .map(operation -> Cancellation.offer(snapshot, operation))
+                .toList();
     }
 
-    /** Cancels the creation of a cluster. Other changes cannot be cancelled, only reversed by a further change. */
+    /** Cancels the creation of a cluster, or the removal of nodes that are being evacuated. */
     @Override
     public void cancel(String id, Actor actor) throws IOException {
-        change(new ClusterChange.Delete(), Approval.ANY, actor, view -> requireForming(id));
-    }
-
-    private void requireForming(String id) throws RefusedException {
-        if (operations().stream()
-                .filter(now -> now.id().equals(id))
-                .allMatch(now -> now.cancelling().isEmpty())) {
-            throw new RefusedException(
-                    view().cluster().isPresent() ? Refusal.CLUSTER_EXISTS : Refusal.NO_CLUSTER,
-                    "The operation can be cancelled only while the cluster is being created");
+        Optional<Cluster.Phase> phase = slices.snapshot().cluster().map(Cluster::phase);
+        if (phase.equals(Optional.of(Cluster.Phase.FORMING))) {
+            change(
+                    new ClusterChange.Delete(),
+                    Approval.ANY,
+                    actor,
+                    view -> Cancellation.requireForming(view, operations(), id));
+        } else {
+            audit.run(
+                    actor,
+                    "cluster.remove-cancel",
+                    id,
+                    "The nodes stay",
+                    () -> Cancellation.keepNodes(writer, id, actor));
         }
     }
 

@@ -36,7 +36,7 @@ class ClusterProgressTest extends FiveHosts {
         soon(() -> assertThat(ended(a)).isEqualTo("Scale cluster edge: a b c d"));
 
         String id = a.clusters().operations().get(0).id();
-        refused(Refusal.CLUSTER_EXISTS, () -> a.clusters().cancel(id, TestAgent.ADMIN));
+        refused(Cancellation.REFUSED, () -> a.clusters().cancel(id, TestAgent.ADMIN));
         a.change(new ClusterChange.Delete());
         soon(() -> assertThat(ended(a)).isEqualTo("Delete cluster edge: a b c"));
         assertThat(a.clusters().operations()).extracting(Operation::id).containsExactly(id);
@@ -183,7 +183,7 @@ class ClusterProgressTest extends FiveHosts {
             fleet.awaitRunning("a", "b");
         });
 
-        refused(Refusal.CLUSTER_EXISTS, () -> a.clusters().cancel(id, TestAgent.ADMIN));
+        refused(Cancellation.REFUSED, () -> a.clusters().cancel(id, TestAgent.ADMIN));
 
         fleet.assertRunning("a", "b");
     }

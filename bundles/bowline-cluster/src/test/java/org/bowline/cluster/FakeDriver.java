@@ -15,7 +15,6 @@ import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
-import org.bowline.api.identity.HostId;
 
 /** An in-memory driver that tests can configure to fail. */
 final class FakeDriver implements RoleDriver {
@@ -28,7 +27,7 @@ final class FakeDriver implements RoleDriver {
     volatile Preflight found = Preflight.PASSED;
     volatile Optional<Placement> checked = Optional.empty(); // the last preflight check
     volatile List<ClusterParameter> parameters = List.of();
-    volatile Map<HostId, List<String>> retained = Map.of();
+    volatile boolean hasStorage;
     volatile Optional<Reason> problem = Optional.empty();
     volatile Runnable onReconcile = () -> {};
     volatile boolean inOrder = true;
@@ -74,8 +73,8 @@ final class FakeDriver implements RoleDriver {
     }
 
     @Override
-    public List<String> retainedData(HostId host) {
-        return retained.getOrDefault(host, List.of());
+    public boolean hasStorage() {
+        return hasStorage;
     }
 
     @Override

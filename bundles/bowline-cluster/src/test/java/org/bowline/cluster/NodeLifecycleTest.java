@@ -6,7 +6,6 @@ import static org.bowline.cluster.Fleet.soon;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,7 +16,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the names, numbers, health and data of nodes as they join and leave. */
+/** Tests the names, numbers and health of nodes as they join and leave. */
 class NodeLifecycleTest extends FiveHosts {
     @BeforeEach
     void create() throws IOException {
@@ -73,26 +72,6 @@ class NodeLifecycleTest extends FiveHosts {
         fleet.skip(Duration.ofSeconds(2));
 
         soon(() -> assertThat(attempts).hasValue(2));
-    }
-
-    @Test
-    void plansWarnAboutTheDataThatStaysOnADepartingHost() throws IOException {
-        a.driver.retained = Map.of(b.id(), List.of("Volume one", "Volume two"));
-        b.stop();
-
-        for (ClusterChange change : List.of(
-                new ClusterChange.Remove(b.id()),
-                new ClusterChange.Replace(b.id(), d.id()),
-                new ClusterChange.Delete())) {
-            assertThat(a.clusters().plan(change).warnings())
-                    .hasSize(change instanceof ClusterChange.Delete ? 2 : 3)
-                    .elements(0, 1)
-                    .satisfiesExactly(
-                            first -> assertThat(first).startsWith("Volume one stays on b"),
-                            second -> assertThat(second).startsWith("Volume two stays on b"));
-        }
-        assertThat(a.clusters().plan(new ClusterChange.Remove(c.id())).warnings())
-                .isEmpty();
     }
 
     @Test

@@ -114,6 +114,8 @@ public record Cluster(
      * @param name the node name: a lower-case DNS label that is unique in the cluster. It is derived from the host's
      *     name when the node is added, and never changes
      * @param number the lowest number, starting at 0, that no other node had when this node was added; never changes
+     * @param evacuating whether the node is leaving, but must not be expelled until the {@link ClusterStorage} has
+     *     moved its data
      */
     public record Node(
             HostId host,
@@ -124,15 +126,36 @@ public record Cluster(
             String why,
             int restarts,
             String name,
-            int number) {
+            int number,
+            boolean evacuating) {
+        /** Creates a node that is not being evacuated. */
+        public Node(
+                HostId host,
+                long link,
+                NodeRole role,
+                boolean first,
+                Stage stage,
+                String why,
+                int restarts,
+                String name,
+                int number) {
+            this(host, link, role, first, stage, why, restarts, name, number, false);
+        }
+
+        /** Returns a copy that is leaving, with or without an evacuation. */
+        public Node leaving(boolean evacuate) {
+            return new Node(host, link, role, first, Stage.LEAVING, "", restarts, name, number, evacuate);
+        }
+
         /** Returns a copy with the given stage and failure reason. */
         public Node withStage(Stage next, String reason) {
-            return new Node(host, link, role, first, next, reason, restarts, name, number);
+            return new Node(
+                    host, link, role, first, next, reason, restarts, name, number, evacuating && next == Stage.LEAVING);
         }
 
         /** Returns a copy with the restart count incremented. */
         public Node restarted() {
-            return new Node(host, link, role, first, stage, why, restarts + 1, name, number);
+            return new Node(host, link, role, first, stage, why, restarts + 1, name, number, evacuating);
         }
 
         /** Returns whether this is a control-plane node that is not leaving. */

@@ -9,7 +9,6 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
-import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -78,22 +77,12 @@ public interface RoleDriver {
     }
 
     /**
-     * Returns one line for each piece of user data that stays on a host when it leaves the cluster, such as
-     * {@code Volume default/data-db-0 (1.2 GiB)}. It is called on the host that plans the change, including for
-     * unreachable hosts, and must not block.
-     */
-    default List<String> retainedData(HostId host) {
-        return List.of();
-    }
-
-    /**
-     * Returns a sentence about what the removal of a node means for the users of its {@link #retainedData}. Must not
-     * block.
+     * Returns whether the nodes store user data that a {@link ClusterStorage} manages.
      *
-     * @since 2.2
+     * @since 4.0
      */
-    default String describeDataRemoval(boolean reachable) {
-        return "That data will be unavailable to the cluster";
+    default boolean hasStorage() {
+        return false;
     }
 
     /**
@@ -170,6 +159,14 @@ public interface RoleDriver {
      * @param node the joining node
      */
     default void admit(Assignment own, Assignment.Peer node) throws IOException {}
+
+    /**
+     * Throws while a leaving node has to keep working, for example until its replacement has joined. It is called like
+     * {@link #expel}, before each {@link ClusterStorage#evacuate}, and must not change anything.
+     *
+     * @since 4.0
+     */
+    default void checkExpel(Assignment own, Assignment.Peer node) throws IOException {}
 
     /**
      * Removes a node from the running cluster software. It is called on one control-plane node, before the leaving node

@@ -3,7 +3,7 @@
  * records serialised as JSON.
  */
 @NullMarked
-@Version("3.0.0")
+@Version("4.0.0")
 package org.bowline.api.cluster;
 
 import org.jspecify.annotations.NullMarked;

@@ -5,10 +5,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.RoleDriver;
 
-/** The role drivers that are currently available. Drivers can be added and removed at any time. */
-public record RoleDrivers(Supplier<List<RoleDriver>> all) {
+/** The role drivers and their storage services that are currently available. They can come and go at any time. */
+public record RoleDrivers(Supplier<List<RoleDriver>> all, Supplier<List<ClusterStorage>> storages) {
+    public static final String NO_STORAGE = "The module that manages the cluster's volumes is not running";
+
+    public Optional<ClusterStorage> storage(Cluster cluster) {
+        return storages.get().stream()
+                .filter(storage -> storage.driver().equals(cluster.provider().driver()))
+                .findFirst();
+    }
+
     public Optional<RoleDriver> find(String name) {
         return all.get().stream().filter(driver -> driver.name().equals(name)).findFirst();
     }

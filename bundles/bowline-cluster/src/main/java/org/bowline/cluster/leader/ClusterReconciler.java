@@ -17,6 +17,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.Cluster.Stage;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.group.Change;
@@ -224,11 +225,33 @@ public final class ClusterReconciler {
 
     private boolean leave(Snapshot snapshot, List<Node> leaving, RoleReports hosts) throws IOException {
         for (Node node : leaving) {
-            if (attempt(snapshot, node, () -> finishLeaving(snapshot, node, hosts))) {
+            Step step = node.evacuating() ? () -> evacuate(snapshot, node) : () -> finishLeaving(snapshot, node, hosts);
+            if (attempt(snapshot, node, step)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /**
+     * The end of the evacuation is committed before the node is expelled, because a cancellation is safe until then.
+     */
+    private void evacuate(Snapshot snapshot, Node node) throws IOException {
+        ClusterStorage storage = drivers.storage(snapshot.cluster().orElseThrow())
+                .orElseThrow(() -> new IOException(RoleDrivers.NO_STORAGE + " on "
+                        + snapshot.view().name(snapshot.view().self())));
+        try {
+            driver(snapshot).checkExpel(require(snapshot, hostRole.assignment()), snapshot.peer(node));
+            storage.evacuate(node.host());
+        } catch (RefusedException e) {
+            throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
+        }
+        replace(snapshot, node, node.leaving(false));
+    }
+
+    private static Assignment require(Snapshot snapshot, Optional<Assignment> local) throws IOException {
+        String self = snapshot.view().name(snapshot.view().self());
+        return local.orElseThrow(() -> new IOException("the cluster role on " + self + " must be running first"));
     }
 
     private void finishLeaving(Snapshot snapshot, Node node, RoleReports hosts) throws IOException {
@@ -247,12 +270,8 @@ public final class ClusterReconciler {
 
     /** Removes the node from the workload, using this host's driver. */
     private void expel(Snapshot snapshot, Node node, Optional<Assignment> local) throws IOException {
-        if (local.isEmpty()) {
-            String self = snapshot.view().name(snapshot.view().self());
-            throw new IOException("the cluster role on " + self + " must be running first");
-        }
         try {
-            driver(snapshot).expel(local.get(), snapshot.peer(node));
+            driver(snapshot).expel(require(snapshot, local), snapshot.peer(node));
         } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
         }

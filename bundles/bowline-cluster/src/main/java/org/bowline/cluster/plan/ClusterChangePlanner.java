@@ -58,6 +58,7 @@ public final class ClusterChangePlanner {
     private final GroupView view;
     private final ClusterChangeChecks checks;
     private final PlanTexts texts;
+    private final StoragePlans storage;
     private final NodeQueries queries;
     private final Catalog catalog;
     private final Supplier<String> ids;
@@ -66,6 +67,7 @@ public final class ClusterChangePlanner {
     private final List<String> warnings = new ArrayList<>();
     private final List<Precondition> preconditions = new ArrayList<>();
     private String planTitle = "";
+    private Plan data = StoragePlans.NONE;
     private boolean rollsBack;
     private boolean workersFirst;
 
@@ -87,6 +89,7 @@ public final class ClusterChangePlanner {
         this.view = snapshot.view();
         this.checks = checks;
         this.texts = new PlanTexts(snapshot, checks, queries.drivers());
+        this.storage = new StoragePlans(queries.drivers(), checks);
         this.inCatalog = inCatalog;
         this.queries = queries;
         this.catalog = catalog;
@@ -95,6 +98,9 @@ public final class ClusterChangePlanner {
 
     public Draft draft(ClusterChange change) throws IOException {
         planTitle = texts.title(change);
+        if (snapshot.cluster().isPresent()) {
+            data = storage.plan(snapshot.cluster().get(), change);
+        }
         if (change instanceof ClusterChange.Create create) {
             return create(create);
         }
@@ -313,7 +319,7 @@ public final class ClusterChangePlanner {
 
     private Draft remove(Cluster cluster, HostId host) {
         addMissing(view.name(host), checks.toRemove(host));
-        Cluster next = NodeLists.without(cluster, host);
+        Cluster next = NodeLists.without(cluster, host, storage.evacuates(cluster, host));
         return draft(next, List.of(), texts.remove(next, host));
     }
 
@@ -326,7 +332,7 @@ public final class ClusterChangePlanner {
         }
         addMissing(view.name(host), checks.toReplace(old.get()));
         List<Node> joining = nodes(Map.of(change.by(), old.get().role()));
-        Cluster next = NodeLists.with(NodeLists.without(cluster, host), joining);
+        Cluster next = NodeLists.with(NodeLists.without(cluster, host, storage.evacuates(cluster, host)), joining);
         return draft(
                 next, List.of(), texts.add(next, joining, check(next, joining)).and(texts.remove(next, host)));
     }
@@ -367,8 +373,8 @@ public final class ClusterChangePlanner {
         description.stays().forEach(plan::stays);
         warnings.forEach(plan::warning);
         texts.basis(next).forEach(plan::basedOn);
-        return new Draft(
-                plan.build(), missing.isEmpty() ? Optional.of(next) : Optional.empty(), leaving, preconditions);
+        Plan all = plan.include(data).build();
+        return new Draft(all, all.missing().isEmpty() ? Optional.of(next) : Optional.empty(), leaving, preconditions);
     }
 
     private Plan.Builder newPlan() {

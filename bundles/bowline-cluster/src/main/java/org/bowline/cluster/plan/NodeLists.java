@@ -88,14 +88,14 @@ final class NodeLists {
     /**
      * Removes the node immediately if it never started. Otherwise, marks it as leaving so that it is expelled first.
      */
-    static Cluster without(Cluster cluster, HostId host) {
+    static Cluster without(Cluster cluster, HostId host, boolean evacuate) {
         List<Node> nodes = new ArrayList<>();
         for (Node node : cluster.nodes()) {
             boolean leaves = node.host().equals(host);
             if (!leaves) {
                 nodes.add(node);
             } else if (node.stage() != Stage.WAITING) {
-                nodes.add(node.withStage(Stage.LEAVING, ""));
+                nodes.add(node.leaving(evacuate));
             }
         }
         return cluster.with(cluster.phase(), nodes);

@@ -102,16 +102,9 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         return drivers.find(cluster.provider().driver());
     }
 
-    /** Returns a warning for each piece of user data that stays on a departing host. */
-    private List<String> retained(Cluster cluster, HostId host) {
-        return driver(cluster).map(driver -> driver.retainedData(host)).orElse(List.of()).stream()
-                .map(data -> "%s stays on %s. It is not erased".formatted(data, name(host)))
-                .toList();
-    }
-
-    private static String cleanup(List<String> retained) {
+    private String cleanup(Cluster cluster) {
         return "its cluster workload is stopped and its cluster data is erased"
-                + (retained.isEmpty() ? "" : ", except for the data listed in the warnings");
+                + (driver(cluster).filter(RoleDriver::hasStorage).isPresent() ? ", except for its volumes" : "");
     }
 
     Texts add(Cluster next, List<Node> joining, HostFindings found) {
@@ -136,17 +129,9 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
 
     Texts remove(Cluster next, HostId host) {
         String name = name(host);
-        List<String> retained = retained(next, host);
         String what = checks.reachable(host)
-                ? "goes back to Ready; " + cleanup(retained)
-                : "goes back to Ready immediately because it is unreachable; when it reconnects, " + cleanup(retained);
-        List<String> data = join(
-                retained,
-                driver(next)
-                        .filter(driver -> !retained.isEmpty())
-                        .map(driver -> driver.describeDataRemoval(checks.reachable(host)))
-                        .stream()
-                        .toList());
+                ? "goes back to Ready; " + cleanup(next)
+                : "goes back to Ready immediately because it is unreachable; when it reconnects, " + cleanup(next);
         boolean holdsUpgrade = snapshot.cluster().flatMap(Cluster::upgrading).equals(Optional.of(host));
         List<String> upgrade = holdsUpgrade
                 ? List.of("The upgrade is waiting for " + name + ". Removing it lets the upgrade continue")
@@ -154,7 +139,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         return new Texts(
                 List.of(new Change(name, what)),
                 List.of(name + " stays linked", CONTENT_UNCHANGED),
-                join(data, join(warnings(next), upgrade)));
+                join(warnings(next), upgrade));
     }
 
     /** Describes an upgrade, listing the nodes in the order in which they are upgraded. */
@@ -194,17 +179,14 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
     Texts delete(Cluster next) {
         List<Change> changes = new ArrayList<>();
         changes.add(new Change(name(next.by()), "becomes the only leader of the group and generates its tokens"));
-        List<String> warnings = new ArrayList<>();
         for (Node node : next.nodes()) {
-            List<String> retained = retained(next, node.host());
-            warnings.addAll(retained);
             changes.add(new Change(
                     name(node.host()),
                     checks.reachable(node.host())
-                            ? "goes back to Ready; " + cleanup(retained)
+                            ? "goes back to Ready; " + cleanup(next)
                             : "is shown as In-Use (deleting) until it reconnects and leaves the cluster"));
         }
-        return new Texts(changes, List.of("All hosts stay linked", CONTENT_UNCHANGED), warnings);
+        return new Texts(changes, List.of("All hosts stay linked", CONTENT_UNCHANGED), List.of());
     }
 
     /** Warns about nodes that advertise the same address and therefore cannot reach each other. */

@@ -50,7 +50,7 @@ public final class NodeQueryHandler implements ProtocolHandler {
         if (!group.view().voters().contains(channel.peer())) {
             throw new IOException(channel.peer() + " is not a leader");
         }
-        Rpc.serve(channel, (client, request) -> respond(new RoleDrivers(() -> drivers), request));
+        Rpc.serve(channel, (client, request) -> respond(new RoleDrivers(() -> drivers, List::of), request));
     }
 
     static Object respond(RoleDrivers drivers, Rpc.Request request) throws RefusedException {

@@ -28,13 +28,11 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.Host;
-import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.file.StateFile;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Kubectl;
@@ -174,22 +172,8 @@ public final class KubernetesDriver implements RoleDriver {
     }
 
     @Override
-    public List<String> retainedData(HostId node) {
-        return volumes.all().stream()
-                .filter(volume -> volume.host().equals(node))
-                .map(volume -> "Volume %s (%s)"
-                        .formatted(volume.claim(), KubernetesAccess.Volume.describeSize(volume.bytes())))
-                .toList();
-    }
-
-    @Override
-    public String describeDataRemoval(boolean reachable) {
-        if (!removal.isGuarded()) {
-            return RoleDriver.super.describeDataRemoval(reachable);
-        }
-        return reachable
-                ? "Volumes that are in use are first copied to another node without loss, unless they are excluded from snapshots"
-                : "Applications that use these volumes stay down until you restore them from a snapshot; see volume:list";
+    public boolean hasStorage() {
+        return true;
     }
 
     @Override
@@ -287,28 +271,30 @@ public final class KubernetesDriver implements RoleDriver {
         return local == null ? LogPage.EMPTY : local.logs(component.isEmpty() ? "kubelet" : component, lines, after);
     }
 
-    /** Drains the node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
     @Override
-    public void expel(Assignment own, Peer leaving) throws IOException {
+    public void checkExpel(Assignment own, Peer leaving) throws IOException {
         ActiveNode self = active();
         if (leaving.host().equals(own.self().host())) {
             throw new IOException("Waiting for another control-plane node to be running");
         }
-        NodeSpec spec = self.spec();
-        ApiConnection connection = self.node().connection();
-        if (!self.network().lost().contains(leaving)) {
-            List<Cluster.Node> nodes = cluster().map(Cluster::nodes).orElse(List.of());
-            if (NodeRemoval.waitsForReplacement(leaving, nodes, spec, self.reports())) {
-                throw new IOException("Waiting for the nodes that are joining");
-            }
-            removal.drain(leaving, connection.client());
+        List<Cluster.Node> nodes = cluster().map(Cluster::nodes).orElse(List.of());
+        if (!self.network().lost().contains(leaving)
+                && NodeRemoval.waitsForReplacement(leaving, nodes, self.spec(), self.reports())) {
+            throw new IOException("Waiting for the nodes that are joining");
         }
-        self.node().etcd().remove(spec.etcdPeerUrl(leaving));
-        removal.unregister(leaving, connection.client());
     }
 
-    Subscription guardRemoval(KubernetesAccess.RemovalGuard guard) {
-        return removal.addGuard(guard);
+    /** Drains the node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
+    @Override
+    public void expel(Assignment own, Peer leaving) throws IOException {
+        checkExpel(own, leaving);
+        ActiveNode self = active();
+        ApiConnection connection = self.node().connection();
+        if (!self.network().lost().contains(leaving)) {
+            removal.drain(leaving, connection.client());
+        }
+        self.node().etcd().remove(self.spec().etcdPeerUrl(leaving));
+        removal.unregister(leaving, connection.client());
     }
 
     /** Registers a listener for changes of the cached objects and of the nodes. It must not block. */

@@ -138,11 +138,6 @@ public final class NodeAccess implements KubernetesAccess {
     }
 
     @Override
-    public Subscription guardRemoval(RemovalGuard guard) {
-        return driver.guardRemoval(guard);
-    }
-
-    @Override
     public void eraseVolume(Volume volume, Actor actor) throws IOException {
         eraser.deleteVolume(volume.name(), volume.claim(), actor);
     }

@@ -12,7 +12,6 @@ import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.shell.CommandOutput;
-import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -98,20 +97,6 @@ public interface KubernetesAccess {
 
     /** Returns the start of a command line that runs a program in a container on this host. Works on any node. */
     List<String> execCommand(String containerId);
-
-    /** Registers a guard for the removal of nodes. Works on any host. */
-    Subscription guardRemoval(RemovalGuard guard);
-
-    /** Delays the removal of a node that is not lost. */
-    @ConsumerType
-    interface RemovalGuard {
-        /**
-         * Called repeatedly on the leader before it drains the node. May block on the API server.
-         *
-         * @throws IOException while the removal has to wait; users see the message
-         */
-        void check(HostId host) throws IOException;
-    }
 
     /**
      * A node of the cluster.

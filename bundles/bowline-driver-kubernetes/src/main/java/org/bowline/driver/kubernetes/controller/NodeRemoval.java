@@ -3,12 +3,9 @@ package org.bowline.driver.kubernetes.controller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -21,19 +18,9 @@ public final class NodeRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
 
     private final Kubectl kubectl;
-    private final List<KubernetesAccess.RemovalGuard> guards = new CopyOnWriteArrayList<>();
 
     public NodeRemoval(Kubectl kubectl) {
         this.kubectl = kubectl;
-    }
-
-    public Subscription addGuard(KubernetesAccess.RemovalGuard guard) {
-        guards.add(guard);
-        return () -> guards.remove(guard);
-    }
-
-    public boolean isGuarded() {
-        return !guards.isEmpty();
     }
 
     /**
@@ -53,7 +40,7 @@ public final class NodeRemoval {
     }
 
     /**
-     * Drains a node once all guards agree. Has no effect if the node has never registered. Can be repeated.
+     * Drains a node. Has no effect if the node has never registered. Can be repeated.
      *
      * @throws IOException while the removal has to wait; users see the message
      */
@@ -62,9 +49,6 @@ public final class NodeRemoval {
                 ApiCalls.get(() -> api.nodes().withName(leaving.name()).get() != null);
         if (!registered) {
             return;
-        }
-        for (KubernetesAccess.RemovalGuard guard : guards) {
-            guard.check(leaving.host());
         }
         try {
             kubectl.drain(leaving.name());

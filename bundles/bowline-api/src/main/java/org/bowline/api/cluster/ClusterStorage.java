@@ -1,0 +1,44 @@
+package org.bowline.api.cluster;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
+import org.osgi.annotation.versioning.ConsumerType;
+
+/**
+ * Manages the user data on the nodes of a cluster whose driver {@linkplain RoleDriver#hasStorage has storage}, and
+ * takes part in the changes that affect this data. Register it as a service. While the service is missing, no reachable
+ * node can be removed.
+ *
+ * <p>Called concurrently on the group's leaders. Calls may block for a few seconds. The returned plans are included in
+ * the plan of the change, so they can refuse it.
+ *
+ * @since 4.0
+ */
+@ConsumerType
+public interface ClusterStorage {
+    /** Returns the {@linkplain RoleDriver#name name} of the driver whose clusters this service manages. */
+    String driver();
+
+    /**
+     * Describes what {@link #evacuate} would do.
+     *
+     * @param successor the host that joins the cluster in the node's place
+     */
+    Plan planEvacuation(HostId node, Optional<HostId> successor) throws IOException;
+
+    /**
+     * Continues to move the data off a node, which leaves the cluster once this method has returned. The call is
+     * repeated every 2 seconds, possibly on another leader, unless the user cancels the removal.
+     *
+     * @throws IOException while the removal has to wait; users see the message
+     */
+    void evacuate(HostId node) throws IOException;
+
+    /** Describes the removal of a node without an evacuation. Must work while the cluster is down. */
+    Plan planLoss(HostId node) throws IOException;
+
+    /** Describes what the deletion of the cluster means for the data. Must work while the cluster is down. */
+    Plan planDeletion() throws IOException;
+}

@@ -1,0 +1,69 @@
+package org.bowline.cluster.plan;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterStorage;
+import org.bowline.api.cluster.RoleDriver;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
+import org.bowline.cluster.host.RoleDrivers;
+
+/** Asks the {@link ClusterStorage} what a change means for the user data on the nodes. */
+record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
+    static final Plan NONE = Plan.titled("").build();
+
+    /** A driver that is missing, for example during an update, may have storage. */
+    private boolean mayHaveStorage(Cluster cluster) {
+        return drivers.find(cluster.provider().driver())
+                .map(RoleDriver::hasStorage)
+                .orElse(true);
+    }
+
+    /** Returns whether a removal that is confirmed now first moves the node's data. */
+    boolean evacuates(Cluster cluster, HostId host) {
+        boolean working = cluster.node(host)
+                .filter(node -> node.stage() == Cluster.Stage.JOINED || node.evacuating())
+                .isPresent();
+        return working && checks.reachable(host) && mayHaveStorage(cluster);
+    }
+
+    Plan plan(Cluster cluster, ClusterChange change) throws IOException {
+        if (!mayHaveStorage(cluster)) {
+            return NONE;
+        }
+        if (change instanceof ClusterChange.Remove remove) {
+            return removal(cluster, remove.node(), Optional.empty());
+        }
+        if (change instanceof ClusterChange.Replace replace) {
+            return removal(cluster, replace.node(), Optional.of(replace.by()));
+        }
+        if (change instanceof ClusterChange.Delete) {
+            Optional<ClusterStorage> storage = drivers.storage(cluster);
+            return storage.isPresent() ? storage.get().planDeletion() : unknown();
+        }
+        return NONE;
+    }
+
+    private Plan removal(Cluster cluster, HostId host, Optional<HostId> successor) throws IOException {
+        Optional<ClusterStorage> storage = drivers.storage(cluster);
+        if (!evacuates(cluster, host)) {
+            return storage.isPresent() ? storage.get().planLoss(host) : unknown();
+        }
+        return storage.isPresent()
+                ? storage.get().planEvacuation(host, successor)
+                : Plan.titled("")
+                        .refuse(new Reason(Refusal.STARTING, RoleDrivers.NO_STORAGE))
+                        .build();
+    }
+
+    private static Plan unknown() {
+        return Plan.titled("")
+                .change("Any volumes", "stay on their hosts, and are not erased")
+                .warning(RoleDrivers.NO_STORAGE + ", so no volume is listed here, moved or snapshotted")
+                .build();
+    }
+}

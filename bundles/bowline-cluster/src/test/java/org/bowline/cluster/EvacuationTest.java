@@ -1,0 +1,152 @@
+package org.bowline.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.cluster.Fleet.refused;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterStorage;
+import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.plan.Plan;
+import org.bowline.cluster.host.RoleDrivers;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests how a {@link ClusterStorage} takes part in the removal of the worker b. */
+class EvacuationTest extends FiveHosts implements ClusterStorage {
+    private volatile boolean fits = true;
+    private volatile boolean moved;
+
+    @Override
+    public String driver() {
+        return FakeDriver.NAME;
+    }
+
+    @Override
+    public Plan planEvacuation(HostId node, Optional<HostId> successor) {
+        Plan.Builder plan = Plan.titled("").warning("moves");
+        if (!fits && successor.isEmpty()) {
+            plan.refuse(new Reason(Refusal.STORE_FULL, "no space"));
+        }
+        return plan.build();
+    }
+
+    @Override
+    public void evacuate(HostId node) throws IOException {
+        if (!moved) {
+            throw new IOException("still moving");
+        }
+    }
+
+    @Override
+    public Plan planLoss(HostId node) {
+        return Plan.titled("").warning("stays").build();
+    }
+
+    @Override
+    public Plan planDeletion() {
+        return Plan.titled("").warning("last snapshot").build();
+    }
+
+    @BeforeEach
+    void create() throws IOException {
+        a.driver.hasStorage = true;
+        a.clusters().storages = List.of(this);
+        a.create(fleet.roles("a", "b"));
+        fleet.awaitRunning("a", "b");
+    }
+
+    private List<ClusterView.Node> nodes() {
+        return a.view().cluster().orElseThrow().nodes();
+    }
+
+    private void awaitReason(String reason) {
+        fleet.skipUntil(Duration.ofSeconds(2), () -> nodes().get(1).reason().contains(reason));
+    }
+
+    private Operation operation() {
+        return a.clusters().operations().get(0);
+    }
+
+    private void remove() throws IOException {
+        a.change(new ClusterChange.Remove(b.id()));
+    }
+
+    @Test
+    void theStorageContributesToPlansAndCanRefuseThem() throws IOException {
+        fits = false;
+
+        refused(Refusal.STORE_FULL, this::remove);
+        assertThat(a.clusters().plan(new ClusterChange.Replace(b.id(), c.id())).refused())
+                .isEmpty();
+        assertThat(a.clusters().plan(new ClusterChange.Delete()).warnings()).containsExactly("last snapshot");
+    }
+
+    @Test
+    void withoutTheStorageNoWorkingNodeIsRemovedButTheClusterCanBeDeleted() throws IOException {
+        a.clusters().storages = List.of();
+
+        refused(Refusal.STARTING, this::remove);
+        Plan deletion = a.clusters().plan(new ClusterChange.Delete());
+        assertThat(deletion.refused()).isEmpty();
+        assertThat(deletion.warnings()).singleElement().asString().contains(RoleDrivers.NO_STORAGE);
+    }
+
+    @Test
+    void theEvacuationSurvivesARestartWithoutTheStorage() throws IOException {
+        remove();
+        a.stop();
+        a.start();
+
+        awaitReason(RoleDrivers.NO_STORAGE);
+        assertThat(a.driver.calls).doesNotContain("expel b");
+
+        moved = true;
+        a.clusters().storages = List.of(this);
+        fleet.skipUntil(Duration.ofSeconds(2), () -> operation().status() == Operation.Status.COMPLETED);
+        assertThat(nodes()).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatIsLostDuringItsEvacuationLeavesOnlyAfterAnotherConfirmation() throws IOException {
+        remove();
+        b.stop();
+        a.clusters().storages = List.of();
+        awaitReason(RoleDrivers.NO_STORAGE);
+        a.clusters().storages = List.of(this);
+        awaitReason("still moving");
+
+        assertThat(a.clusters().plan(new ClusterChange.Remove(b.id())).warnings())
+                .containsExactly("stays");
+        remove();
+
+        fleet.skipUntil(Duration.ofSeconds(2), () -> nodes().size() == 1);
+    }
+
+    @Test
+    void aRemovalCanBeCancelledOnlyDuringTheEvacuation() throws IOException {
+        remove();
+        awaitReason("still moving");
+        assertThat(operation().cancelling()).isPresent();
+
+        a.clusters().cancel(operation().id(), TestAgent.ADMIN);
+
+        fleet.awaitRunning("a", "b");
+        assertThat(operation().status()).isEqualTo(Operation.Status.FAILED);
+
+        moved = true;
+        a.driver.cannotExpel = Set.of("b");
+        remove();
+        awaitReason("cannot expel b");
+        assertThat(operation().cancelling()).isEmpty();
+        refused(Cancellation.REFUSED, () -> a.clusters().cancel(operation().id(), TestAgent.ADMIN));
+    }
+}
