@@ -3,12 +3,11 @@ import { AccessCard } from './Access';
 import { isForming, useKubernetes } from './cluster';
 import { SnapshotsCard } from './Recovery';
 import { StatusCard, Summary } from './Status';
-import { RemainingVolumes, VolumesCard } from './Volumes';
 
 function ClusterCards() {
   const { cluster, role } = useKubernetes();
   const notDeployer = useRole('deployer');
-  if (!cluster) return <RemainingVolumes />;
+  if (!cluster) return null;
   const controlPlane = role === 'control-plane';
   const canManage = controlPlane && !isForming(cluster);
   return (
@@ -19,7 +18,6 @@ function ClusterCards() {
         <Card title="Kubernetes" hint="This host is not in the cluster. To see the status, open the Local UI of a node." />
       )}
       {canManage && !notDeployer && <AccessCard />}
-      <VolumesCard />
       {canManage && <SnapshotsCard />}
     </>
   );
@@ -35,7 +33,6 @@ const HELP = {
   commands: {
     'kubernetes:status': 'Show the problems, nodes and workloads of Kubernetes',
     'kubernetes:kubeconfig-create': 'Create a kubeconfig for kubectl and Helm',
-    'kubernetes:volumes': 'List the volumes on all hosts',
     'kubernetes:snapshots': 'List the etcd snapshots on this node',
     'kubernetes:recover': 'Recover from a lost quorum, or restore a snapshot',
   },
@@ -52,6 +49,5 @@ export default {
     'kubernetes.recover': 'Kubernetes recovery',
     'kubernetes.recover-cancel': 'Cancellation of a Kubernetes recovery',
     'kubernetes.snapshot': 'etcd snapshot',
-    'kubernetes.volume-delete': 'Volume deleted',
   },
 } satisfies Extension;

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
@@ -115,7 +115,7 @@ final class Fleet implements Closeable {
     }
 
     /** Asserts that the action is refused for the given reason. */
-    static RefusedException refused(Refusal expected, ThrowingCallable action) {
+    static RefusedException refused(RefusalType expected, ThrowingCallable action) {
         RefusedException refused = catchThrowableOfType(RefusedException.class, action);
         assertThat(refused).as("refusal").isNotNull();
         assertThat(refused.refusal()).isEqualTo(expected);

@@ -53,6 +53,7 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
         if (!evacuates(cluster, host)) {
             return storage.isPresent() ? storage.get().planLoss(host) : unknown();
         }
+        drivers.get(cluster.provider().driver()); // refuses with the root cause if the driver is missing
         return storage.isPresent()
                 ? storage.get().planEvacuation(host, successor)
                 : Plan.titled("")

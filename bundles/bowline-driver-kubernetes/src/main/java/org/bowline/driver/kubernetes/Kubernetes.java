@@ -22,7 +22,6 @@ import org.bowline.driver.kubernetes.pki.CertificateAuthority;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.StatusRules;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -47,13 +46,11 @@ public final class Kubernetes {
     public record NewKubeconfig(String id, String kubeconfig) {}
 
     private final KubernetesDriver driver;
-    private final Volumes volumes;
     private final Audit audit;
 
     @Activate
-    public Kubernetes(@Reference KubernetesDriver driver, @Reference Volumes volumes, @Reference Audit audit) {
+    public Kubernetes(@Reference KubernetesDriver driver, @Reference Audit audit) {
         this.driver = driver;
-        this.volumes = volumes;
         this.audit = audit;
     }
 
@@ -78,7 +75,7 @@ public final class Kubernetes {
     KubernetesStatus statusFromThisNode() throws IOException {
         ActiveNode self = driver.active();
         ApiConnection connection = self.node().connection();
-        return StatusRules.evaluate(self.hosts(), connection.state(), connection.overflow(), volumes.all());
+        return StatusRules.evaluate(self.hosts(), connection.state(), connection.overflow());
     }
 
     public List<Kubeconfig> kubeconfigs() throws IOException {

@@ -53,7 +53,6 @@ import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.node.NodeHealth;
 import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +78,6 @@ public final class KubernetesDriver implements RoleDriver {
     private final Host host;
     private final Group group;
     private final ImageRegistry registry;
-    private final Volumes volumes;
     private final ImagesInUse imagesInUse;
     private final Bundles bundles;
     private final NodeNetwork network;
@@ -104,12 +102,10 @@ public final class KubernetesDriver implements RoleDriver {
             @Reference Presence presence,
             @Reference ContentStore store,
             @Reference ImageRegistry registry,
-            @Reference Volumes volumes,
             @Reference ImagesInUse imagesInUse) {
         this.host = host;
         this.group = group;
         this.registry = registry;
-        this.volumes = volumes;
         this.imagesInUse = imagesInUse;
         bundles = new Bundles(store, new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
         controlPlane = new ControlPlaneClient(peers, new NodeReports(presence));
@@ -188,7 +184,7 @@ public final class KubernetesDriver implements RoleDriver {
         if (active == null) {
             Addons addons = new Addons(
                     Kubectl.of(paths()), bundle -> bundles.read(bundle).dnsImage());
-            ClusterController controller = new ClusterController(addons, volumes, imagesInUse, host);
+            ClusterController controller = new ClusterController(addons, imagesInUse, host);
             active = new ActiveNode(spec, local, network, controlPlane, controller, group, changes);
             active.start();
         }

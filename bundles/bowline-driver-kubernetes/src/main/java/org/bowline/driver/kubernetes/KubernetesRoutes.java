@@ -26,14 +26,11 @@ public final class KubernetesRoutes implements Routes {
     private record RecoveryRequest(Optional<String> snapshot, Optional<String> confirm) {}
 
     private final Kubernetes kubernetes;
-    private final KubernetesVolumes volumes;
     private final Recoveries recoveries;
 
     @Activate
-    public KubernetesRoutes(
-            @Reference Kubernetes kubernetes, @Reference KubernetesVolumes volumes, @Reference Recoveries recoveries) {
+    public KubernetesRoutes(@Reference Kubernetes kubernetes, @Reference Recoveries recoveries) {
         this.recoveries = recoveries;
-        this.volumes = volumes;
         this.kubernetes = kubernetes;
     }
 
@@ -69,23 +66,6 @@ public final class KubernetesRoutes implements Routes {
                                 Role.DEPLOYER,
                                 exchange -> kubernetes.revokeKubeconfig(exchange.pathParameter("id"), exchange.actor()))
                         .describedAs("Revokes a kubeconfig."),
-                Route.of(
-                                "GET",
-                                "/kubernetes/volumes",
-                                Role.VIEWER,
-                                exchange -> exchange.respond(new ItemList<>(volumes.volumes())))
-                        .describedAs("Lists the volumes on all linked hosts, including those of deleted clusters.")
-                        .returnsList(KubernetesVolumes.VolumeRow.class),
-                Route.of(
-                                "DELETE",
-                                "/kubernetes/volumes/{name}",
-                                Role.DEPLOYER,
-                                exchange -> volumes.deleteVolume(
-                                        exchange.pathParameter("name"),
-                                        exchange.query("confirm").orElse(""),
-                                        exchange.actor()))
-                        .describedAs("Erases the data of a volume that is not in use.")
-                        .withQuery("confirm", "The volume's claim, as namespace/name."),
                 Route.of(
                                 "GET",
                                 "/kubernetes/snapshots",

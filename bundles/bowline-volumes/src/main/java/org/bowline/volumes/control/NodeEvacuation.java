@@ -2,59 +2,84 @@ package org.bowline.volumes.control;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.RefusedException;
-import org.bowline.api.Subscription;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.api.plan.Plan;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Moves the volumes and snapshots off a node before it is removed from the cluster. Thread-safe. */
-@Component(
-        immediate = true,
-        service = {})
-public final class NodeEvacuation {
+/**
+ * Moves the volumes and snapshots off a node before it is removed from the cluster, and describes what happens to those
+ * that stay. Thread-safe.
+ */
+@Component
+public final class NodeEvacuation implements ClusterStorage {
+    private static final String LEAVE_BEHIND = "To leave volumes behind, exclude their namespace from snapshots";
+
     private final ClusterReader reader;
     private final Jobs jobs;
     private final Replacements replacements;
-    private final Subscription guard;
 
     @Activate
-    public NodeEvacuation(
-            @Reference KubernetesAccess kubernetes,
-            @Reference ClusterReader reader,
-            @Reference Jobs jobs,
-            @Reference Replacements replacements) {
+    public NodeEvacuation(@Reference ClusterReader reader, @Reference Jobs jobs, @Reference Replacements replacements) {
         this.reader = reader;
         this.jobs = jobs;
         this.replacements = replacements;
-        guard = kubernetes.guardRemoval(this::check);
     }
 
-    @Deactivate
-    void close() {
-        guard.close();
+    @Override
+    public String driver() {
+        return "kubernetes";
     }
 
-    /** Starts the next move. Throws until the node has neither a volume in use nor the only copy of a snapshot. */
-    private void check(HostId host) throws IOException {
+    @Override
+    public Plan planEvacuation(HostId host, Optional<HostId> successor) throws IOException {
+        DepartureRules rules = new DepartureRules(reader.withoutCluster());
+        return rules.evacuation(host).build();
+    }
+
+    @Override
+    public Plan planLoss(HostId host) throws IOException {
+        return new DepartureRules(reader.withoutCluster()).loss(host);
+    }
+
+    @Override
+    public Plan planDeletion() throws IOException {
+        return new DepartureRules(reader.withoutCluster()).deletion();
+    }
+
+    /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */
+    @Override
+    public void evacuate(HostId host) throws IOException {
         requireNoJob(host);
         ClusterVolumes cluster = reader.live();
-        for (Source volume : cluster.covered()) {
-            if (volume.host().equals(host)) {
-                startMove(volume.namespace(), host);
-                throw new IOException("Moving the volumes of " + volume.namespace());
-            }
+        List<Source> moving = new DepartureRules(cluster).toMove(Set.of(host));
+        if (!moving.isEmpty() && !cluster.copies().isReachable(host)) {
+            throw new IOException("Waiting for the volumes module on " + cluster.name(host)
+                    + ". If the host is lost for good, remove the node again");
+        }
+        if (!moving.isEmpty()) {
+            String namespace = moving.get(0).namespace();
+            startMove(namespace, moving);
+            throw new IOException("Moving the volumes of " + namespace);
         }
         for (Snapshot snapshot : cluster.snapshots().assignedTo(host)) {
-            boolean onlyCopy = cluster.copies().of(snapshot).equals(List.of(host));
-            if (onlyCopy && !cluster.policy().excludes(snapshot.source().namespace())) {
+            boolean noOtherCopy = cluster.copies().of(snapshot).stream()
+                    .noneMatch(other -> !other.equals(host) && cluster.isStaying(other));
+            // A node whose module is restarting reports no copies.
+            boolean mayHaveCopy = cluster.copies().of(snapshot).contains(host)
+                    || !cluster.copies().isReachable(host);
+            if (noOtherCopy
+                    && mayHaveCopy
+                    && !cluster.policy().excludes(snapshot.source().namespace())) {
                 throw new IOException("Waiting for another node to copy the snapshot %s of %s"
                         .formatted(snapshot.name(), snapshot.source().claim()));
             }
@@ -69,15 +94,12 @@ public final class NodeEvacuation {
         }
     }
 
-    private void startMove(String namespace, HostId host) throws IOException {
+    private void startMove(String namespace, List<Source> volumes) throws IOException {
         try {
-            replacements.startAutomatically(
-                    Job.Type.MOVE, namespace, volume -> volume.host().equals(host));
+            replacements.startAutomatically(Job.Type.MOVE, namespace, volumes::contains);
         } catch (RefusedException e) {
             throw new IOException(
-                    "Cannot move the volumes of " + namespace + " yet. " + e.detail()
-                            + ". To leave them behind, exclude the namespace from snapshots",
-                    e);
+                    "Cannot move the volumes of " + namespace + " yet. " + e.detail() + ". " + LEAVE_BEHIND, e);
         }
     }
 }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.api.Volumes;
@@ -177,14 +176,13 @@ class InterferenceApiIT extends VolumeScenario {
         a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
         await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
         site.set("excluded", namespace);
-        resources.push(new NodeEvacuation(a.kubernetes, a.reader, a.jobs, a.replacements)::close);
-        KubernetesAccess.RemovalGuard guard = driver.guards.get(0);
-        guard.check(b.id);
+        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        evacuation.evacuate(b.id);
 
         start(Job.Type.MOVE, "c");
 
-        guard.check(a.id);
-        assertThatIOException().isThrownBy(() -> guard.check(c.id)).withMessageContaining("operation");
+        evacuation.evacuate(a.id);
+        assertThatIOException().isThrownBy(() -> evacuation.evacuate(c.id)).withMessageContaining("operation");
     }
 
     @Test

@@ -21,7 +21,6 @@ import org.bowline.api.Refusal;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.CommandRunner;
 import org.bowline.volumes.SnapshotBackupPart;
@@ -206,32 +205,29 @@ class SnapshotControllerApiIT extends VolumeScenario {
     void aNodeIsRemovedOnlyAfterItsVolumesAndSnapshotsHaveMoved() throws Exception {
         site.set("copies", "0");
         a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
-        resources.push(new NodeEvacuation(a.kubernetes, a.reader, a.jobs, a.replacements)::close);
-        KubernetesAccess.RemovalGuard guard = driver.guards.get(0);
-        guard.check(c.id);
+        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        evacuation.evacuate(c.id);
         site.setLeaving(Set.of(b.id));
 
-        assertThatIOException().isThrownBy(() -> guard.check(b.id)).withMessageContaining("Moving");
+        assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("Moving");
         assertThatIOException()
-                .isThrownBy(() -> guard.check(b.id))
+                .isThrownBy(() -> evacuation.evacuate(b.id))
                 .withMessageStartingWith("Waiting for the operation");
         assertThat(finish()).isEmpty();
-        assertThatIOException().isThrownBy(() -> guard.check(b.id)).withMessageContaining("snapshot local");
+        assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("snapshot local");
         a.startController();
-        await().ignoreException(IOException.class).untilAsserted(() -> guard.check(b.id));
+        await().ignoreException(IOException.class).untilAsserted(() -> evacuation.evacuate(b.id));
         assertThat(current().host()).isNotEqualTo(b.id);
     }
 
     @Test
     void aVolumeThatCannotMoveBlocksTheRemovalUnlessItIsExcluded() throws Exception {
-        resources.push(new NodeEvacuation(a.kubernetes, a.reader, a.jobs, a.replacements)::close);
+        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements);
         site.setLeaving(Set.of(a.id, b.id, c.id));
-        assertThatIOException()
-                .isThrownBy(() -> driver.guards.get(0).check(b.id))
-                .withMessageContaining("Cannot move");
+        assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("Cannot move");
 
         site.set("excluded", namespace);
-        driver.guards.get(0).check(b.id);
+        evacuation.evacuate(b.id);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package org.bowline.volumes.control;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,8 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
-import org.bowline.api.Actor;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -23,7 +20,6 @@ import org.bowline.volumes.TestSite;
 /** Stands in for the Kubernetes driver of all hosts, with a real API server. */
 final class TestDriver {
     final Set<HostId> lost = ConcurrentHashMap.newKeySet();
-    final List<KubernetesAccess.RemovalGuard> guards = new CopyOnWriteArrayList<>();
 
     final AtomicInteger apiUses = new AtomicInteger();
 
@@ -97,38 +93,7 @@ final class TestDriver {
         }
 
         @Override
-        public List<Volume> volumes() {
-            throw unused();
-        }
-
-        @Override
-        public Path volumePath(String name) {
-            throw unused();
-        }
-
-        @Override
-        public Path volumeStagingPath() {
-            throw unused();
-        }
-
-        @Override
-        public void importVolume(String name, String claim, Path files) throws IOException {
-            throw unused();
-        }
-
-        @Override
         public List<String> execCommand(String containerId) {
-            throw unused();
-        }
-
-        @Override
-        public Subscription guardRemoval(RemovalGuard guard) {
-            guards.add(guard);
-            return () -> guards.remove(guard);
-        }
-
-        @Override
-        public Subscription reserveVolumes(Supplier<Set<String>> names) {
             throw unused();
         }
 
@@ -139,16 +104,6 @@ final class TestDriver {
 
         @Override
         public Path kubeconfig() {
-            throw unused();
-        }
-
-        @Override
-        public List<Volume> currentVolumes() {
-            throw unused();
-        }
-
-        @Override
-        public void eraseVolume(Volume volume, Actor actor) {
             throw unused();
         }
     }

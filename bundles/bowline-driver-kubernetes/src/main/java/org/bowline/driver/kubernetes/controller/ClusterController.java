@@ -5,31 +5,28 @@ import java.util.List;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.Host;
 import org.bowline.driver.kubernetes.model.NodeSpec;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * Keeps the Kubernetes objects that Bowline owns up to date: node roles, add-ons, load balancers and volumes. It
- * decides from the cache, and sends no request while nothing has to change. All steps are idempotent, so it is harmless
- * if two nodes act for a moment. Not thread-safe.
+ * Keeps the Kubernetes objects that Bowline owns up to date: node roles, add-ons and load balancers. It decides from
+ * the cache, and sends no request while nothing has to change. All steps are idempotent, so it is harmless if two nodes
+ * act for a moment. Not thread-safe.
  */
 public final class ClusterController {
     private final Addons addons;
-    private final VolumeProvisioner provisioner;
     private final ImagesInUse imagesInUse;
     private final Host host;
     private final Attempts attempts = new Attempts();
 
-    public ClusterController(Addons addons, Volumes volumes, ImagesInUse imagesInUse, Host host) {
+    public ClusterController(Addons addons, ImagesInUse imagesInUse, Host host) {
         this.addons = addons;
-        this.provisioner = new VolumeProvisioner(volumes);
         this.imagesInUse = imagesInUse;
         this.host = host;
     }
 
     /**
      * Runs every step, unless the cache is stale. A step that fails is retried with a backoff, and does not block the
-     * others. Blocks on the API server and on other hosts.
+     * others. Blocks on the API server.
      *
      * @return whether everything is done; otherwise, call again soon
      */
@@ -39,9 +36,8 @@ public final class ClusterController {
         }
         LoadBalancers loadBalancers = LoadBalancers.of(spec, lost, host.facts());
         boolean done = attempts.runWithBackoff("update the nodes", () -> NodeObjects.reconcile(spec, state, api));
-        done &= attempts.runWithBackoff("apply the add-ons", () -> addons.reconcile(spec, state, api));
+        done &= attempts.runWithBackoff("apply the add-ons", () -> addons.reconcile(spec, state));
         done &= attempts.runWithBackoff("update the load balancers", () -> loadBalancers.reconcile(state, api));
-        done &= attempts.runWithBackoff("create a volume", () -> provisioner.reconcile(spec, lost, state, api));
         done &= attempts.runWithBackoff(
                 "record the images in use",
                 () -> imagesInUse.update(spec.assignment().cluster(), state));

@@ -3,14 +3,10 @@ package org.bowline.driver.kubernetes.shell;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
-import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
-import org.apache.karaf.shell.api.console.CommandLine;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.operation.Operation;
@@ -18,15 +14,11 @@ import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.Kubernetes;
 import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
-import org.bowline.driver.kubernetes.KubernetesVolumes;
-import org.bowline.driver.kubernetes.KubernetesVolumes.VolumeRow;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.recovery.Recoveries;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.KubernetesStatus.Node;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
@@ -37,7 +29,6 @@ import org.bowline.spi.shell.PlanText;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.bowline.spi.shell.UsageException;
-import org.bowline.spi.shell.WordCompleter;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that are specific to Kubernetes. Nodes are managed with the {@code cluster:*} commands. */
@@ -209,76 +200,6 @@ public final class KubernetesCommands {
             kubernetes.revokeKubeconfig(id, out.actor());
             out.line("Kubeconfig %s has been revoked.", id);
             return OK;
-        }
-    }
-
-    /** {@code kubernetes:volumes} */
-    @Service
-    @RequiresRole(Role.VIEWER)
-    @Command(
-            scope = "kubernetes",
-            name = "volumes",
-            description = "Lists the volumes on all linked hosts, including those of deleted clusters.")
-    public static final class ListVolumes extends ListingCommand {
-        @Override
-        protected int run(CommandOutput out) throws Exception {
-            Table<VolumeRow> table = new Table<VolumeRow>()
-                    .column("name", VolumeRow::name)
-                    .column("claim", VolumeRow::claim)
-                    .column("host", VolumeRow::hostName)
-                    .column("size", row -> KubernetesAccess.Volume.describeSize(row.bytes()))
-                    .column("state", VolumeRow::state);
-            print(out, table, service(KubernetesVolumes.class).volumes(), "There are no volumes.");
-            return OK;
-        }
-    }
-
-    /** {@code kubernetes:volume-delete} */
-    @Service
-    @RequiresRole(Role.DEPLOYER)
-    @Command(
-            scope = "kubernetes",
-            name = "volume-delete",
-            description = "Erases the data of a volume that is not in use.")
-    public static final class DeleteVolume extends BowlineCommand {
-        @Option(name = "--confirm", description = "The volume's claim, as namespace/name. Skips the prompt.")
-        @Nullable
-        String confirm;
-
-        @Option(name = "-y", aliases = "--yes", description = YES)
-        boolean yes;
-
-        @Argument(name = "name", multiValued = true, description = "The volume's name, from kubernetes:volumes.")
-        @Completion(VolumeName.class)
-        List<String> words;
-
-        @Override
-        protected int run(CommandOutput out) throws Exception {
-            String name = required(words, "volume");
-            KubernetesVolumes kubernetes = service(KubernetesVolumes.class);
-            VolumeRow volume = kubernetes.volumes().stream()
-                    .filter(one -> one.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new RefusedException(Refusal.NOT_FOUND, "No linked host has the volume " + name));
-            out.progress(
-                    "The volume is %s. It contains data (%s) of %s on %s, which cannot be restored once it is erased.",
-                    volume.state(),
-                    KubernetesAccess.Volume.describeSize(volume.bytes()),
-                    volume.claim(),
-                    volume.hostName());
-            kubernetes.deleteVolume(name, confirmation(out, confirm, volume.claim()), out.actor());
-            out.line("Volume %s has been erased.", name);
-            return OK;
-        }
-    }
-
-    /** Completes the names of volumes, without asking the API server. */
-    @Service
-    public static final class VolumeName extends WordCompleter {
-        @Override
-        protected Stream<String> words(CommandLine line) {
-            return query(Volumes.class, Volumes::all).map(Volumes.HostVolume::name);
         }
     }
 

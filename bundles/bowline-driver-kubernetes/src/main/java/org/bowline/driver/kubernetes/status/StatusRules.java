@@ -1,14 +1,18 @@
 package org.bowline.driver.kubernetes.status;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
@@ -17,8 +21,6 @@ import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.LocalNode;
-import org.bowline.driver.kubernetes.volume.VolumeRules;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
@@ -33,33 +35,55 @@ public final class StatusRules {
     private final NodeSpec spec;
     private final NodeReports.Snapshot reports;
     private final Optional<ClusterState> objects; // empty unless they are current
-    private final List<Volumes.HostVolume> volumes;
+    private final Map<String, HostId> claimHosts;
 
-    private StatusRules(ClusterHosts hosts, Optional<ClusterState> objects, List<Volumes.HostVolume> allVolumes) {
+    private StatusRules(ClusterHosts hosts, Optional<ClusterState> objects, Map<String, HostId> claimHosts) {
         this.hosts = hosts;
         this.objects = objects;
         spec = hosts.spec();
         reports = hosts.reports();
-        volumes = allVolumes.stream()
-                .filter(volume -> volume.cluster().equals(spec.assignment().cluster()))
-                .toList();
+        this.claimHosts = claimHosts;
     }
 
     /**
-     * Returns the status. Stale objects are not used, so nothing appears healthy because of them.
+     * Returns the status. Stale objects only name the data on a lost host, so nothing appears healthy because of them.
      *
      * @param cache this node's cached objects; empty if it has none
      * @param overflow the limit of the cache that the objects exceed, if any
-     * @param volumes the volumes of all linked hosts
      */
     public static KubernetesStatus evaluate(
-            ClusterHosts hosts,
-            Optional<ClusterState> cache,
-            Optional<CacheOverflow> overflow,
-            List<Volumes.HostVolume> volumes) {
+            ClusterHosts hosts, Optional<ClusterState> cache, Optional<CacheOverflow> overflow) {
         Optional<Reason> apiProblem = whyUnavailable(hosts, cache, overflow);
         Long age = cache.map(state -> state.age().toSeconds()).orElse(null);
-        return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), volumes).status(apiProblem, age);
+        Map<String, HostId> claimHosts = cache.map(StatusRules::claimHosts).orElse(Map.of());
+        return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), claimHosts)
+                .status(apiProblem, age);
+    }
+
+    /** Returns the host to which the volume of each claim ties its pods, sorted by claim. */
+    private static Map<String, HostId> claimHosts(ClusterState state) {
+        Map<String, HostId> hosts = new TreeMap<>();
+        for (PersistentVolumeClaim claim : state.claims().all()) {
+            String name = claim.getMetadata().getNamespace() + "/"
+                    + claim.getMetadata().getName();
+            Optional.ofNullable(claim.getSpec().getVolumeName())
+                    .flatMap(state.volumes()::get)
+                    .flatMap(StatusRules::requiredHost)
+                    .ifPresent(host -> hosts.put(name, host));
+        }
+        return hosts;
+    }
+
+    private static Optional<HostId> requiredHost(PersistentVolume volume) {
+        return Stream.ofNullable(volume.getSpec().getNodeAffinity())
+                .flatMap(affinity -> affinity.getRequired().getNodeSelectorTerms().stream())
+                .flatMap(term -> term.getMatchExpressions().stream())
+                .filter(rule -> rule.getKey().equals(NodeSpec.HOST_LABEL)
+                        && rule.getOperator().equals("In"))
+                .flatMap(rule -> rule.getValues().stream())
+                .filter(HostId::isId)
+                .map(HostId::new)
+                .findFirst();
     }
 
     /** Explains why a node has no cached objects. */
@@ -103,7 +127,7 @@ public final class StatusRules {
             spec.config().virtualIp().map(StatusRules::noHolder).ifPresent(problems::add);
         }
         objects.ifPresent(state -> {
-            problems.addAll(detachedVolumes(state));
+            problems.addAll(detachedClaims());
             problems.addAll(WorkloadRules.problems(workloads, state));
         });
 
@@ -152,11 +176,9 @@ public final class StatusRules {
                     "The agent on " + name + " is unreachable, but the host responds",
                     "Start the agent on " + name + ".");
         }
-        List<Volumes.HostVolume> current =
-                objects.map(state -> VolumeRules.current(volumes, state)).orElse(volumes);
-        String claims = current.stream()
-                .filter(volume -> volume.host().equals(node.host()))
-                .map(Volumes.HostVolume::claim)
+        String claims = claimHosts.entrySet().stream()
+                .filter(claim -> claim.getValue().equals(node.host()))
+                .map(Map.Entry::getKey)
                 .collect(Collectors.joining(", "));
         return new Reason(
                 name + " is unreachable" + (claims.isEmpty() ? "" : ", and the data of " + claims + " is on that host"),
@@ -202,22 +224,18 @@ public final class StatusRules {
                 "If the hosts have moved to another subnet, or another machine uses the address, change the virtual IP in the cluster's settings.");
     }
 
-    private List<Reason> detachedVolumes(ClusterState state) {
-        Set<String> claimed = state.claims().all().stream()
-                .flatMap(claim -> Stream.ofNullable(claim.getSpec().getVolumeName()))
-                .collect(Collectors.toSet());
-        return volumes.stream()
-                .filter(volume -> claimed.contains(volume.name())
-                        && spec.node(volume.host()).isEmpty())
-                .map(this::detached)
+    private List<Reason> detachedClaims() {
+        return claimHosts.entrySet().stream()
+                .filter(claim -> spec.node(claim.getValue()).isEmpty())
+                .map(claim -> detached(claim.getKey(), claim.getValue()))
                 .toList();
     }
 
-    private Reason detached(Volumes.HostVolume volume) {
+    private Reason detached(String claim, HostId host) {
         return new Reason(
                 "The data of %s is on %s, which is not in the cluster"
-                        .formatted(volume.claim(), hosts.group().name(volume.host())),
-                "Add the host to the cluster again. To start with an empty volume instead, delete the claim and its pod.");
+                        .formatted(claim, hosts.group().name(host)),
+                "Add the host to the cluster again, or use volume:restore. To start with an empty volume instead, use volume:reset.");
     }
 
     private KubernetesStatus.Node describe(Peer node) {

@@ -13,11 +13,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,13 +31,11 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.group.Commit;
-import org.bowline.api.peers.Peers;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.model.TestObjects;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestServices;
@@ -70,22 +66,15 @@ class ClusterControllerApiIT {
                             ? Optional.of(APP).filter(image -> image.names().contains(arguments[0]))
                             : List.of()));
     private final Path root;
-    private final Volumes volumes;
     private final ClusterController controller;
 
-    /** Only the first node can create volumes; the other hosts do not respond. */
     ClusterControllerApiIT(@TempDir Path root) throws IOException {
         this.root = root;
-        Peers unreachable = TestServices.proxy(Peers.class, (self, method, arguments) -> {
-            throw new IOException("no route to host");
-        });
-        volumes = new Volumes(cluster.group, cluster.reports(FIRST).presence(), unreachable, root);
-        controller = new ClusterController(addons, volumes, imagesInUse, TestHost.linkable("a", root));
+        controller = new ClusterController(addons, imagesInUse, TestHost.linkable("a", root));
     }
 
     @AfterEach
     void close() {
-        volumes.close();
         api.services().inNamespace("kube-system").withName("kube-dns").delete(); // releases its fixed address
     }
 
@@ -95,10 +84,6 @@ class ClusterControllerApiIT {
 
     private <T extends HasMetadata> T live(T object) {
         return api.resource(object).get();
-    }
-
-    private void provision(HasMetadata... cached) throws IOException {
-        new VolumeProvisioner(volumes).reconcile(cluster.spec(FIRST), List.of(), ClusterState.of(cached), api);
     }
 
     private void updateNodes(Node... cached) throws IOException {
@@ -112,7 +97,7 @@ class ClusterControllerApiIT {
             applied.incrementAndGet();
             throw new IOException("the bundle is missing");
         });
-        var failing = new ClusterController(broken, volumes, imagesInUse, TestHost.linkable("a", root));
+        var failing = new ClusterController(broken, imagesInUse, TestHost.linkable("a", root));
         NodeSpec spec = cluster.spec(FIRST);
 
         for (int event = 0; event < 20; event++) {
@@ -128,7 +113,6 @@ class ClusterControllerApiIT {
     @Test
     void aNewClusterConvergesAndThenNeedsNoRequests() throws IOException {
         create(TestObjects.node(FIRST, "True"));
-        create(TestObjects.claim("db", FIRST));
         Service web = create(TestObjects.loadBalancer("web", 2020, 80));
         NodeSpec spec = cluster.spec(FIRST);
         KubernetesClient unused = TestServices.proxy(KubernetesClient.class, (self, method, arguments) -> {
@@ -145,90 +129,39 @@ class ClusterControllerApiIT {
                 .containsExactly(TestNodes.VIRTUAL_IP);
         assertThat(api.nodes().withLabel(CONTROL_PLANE).list().getItems()).hasSize(1);
         SERVER.awaitState(
-                state -> state.daemonSets().get("kube-system", "coredns").isPresent()
-                        && !state.volumes().all().isEmpty());
+                state -> state.daemonSets().get("kube-system", "coredns").isPresent());
         await().untilAsserted(() -> assertThat(controller.reconcile(spec, List.of(), SERVER.state(), unused))
                 .isTrue());
     }
 
     @Test
-    void aFailingStepOrHostDoesNotBlockTheOthers() throws IOException {
+    void aFailingStepDoesNotBlockTheOthers() throws IOException {
         Addons broken = new Addons(kubectl, bundle -> {
             throw new IOException("the bundle is missing");
         });
-        ClusterState state =
-                ClusterState.of(create(TestObjects.claim("a", WORKER)), create(TestObjects.claim("b", FIRST)));
+        Service web = create(TestObjects.loadBalancer("web", 2020, 80));
+        ClusterState state = ClusterState.of(web);
 
-        boolean done = new ClusterController(broken, volumes, imagesInUse, TestHost.linkable("a", root))
+        boolean done = new ClusterController(broken, imagesInUse, TestHost.linkable("a", root))
                 .reconcile(cluster.spec(FIRST), List.of(), state, api);
 
         assertThat(done).isFalse();
-        assertThat(api.persistentVolumes().list().getItems())
-                .extracting(volume -> volume.getSpec().getClaimRef().getName())
-                .containsExactly("b");
-        assertThatIOException().isThrownBy(() -> provision(state.claims().all().get(0)));
+        assertThat(live(web).getStatus().getLoadBalancer().getIngress()).hasSize(1);
     }
 
     @Test
-    void addOnsAreUpgradedAndRestoredButTheStorageClassIsNotOverwritten() throws IOException {
+    void addOnsAreUpgradedAndRestored() throws IOException {
         var coreDns = api.apps().daemonSets().inNamespace("kube-system").withName("coredns");
-        addons.reconcile(cluster.spec(FIRST), ClusterState.of(), api);
-        StorageClass local = api.resources(StorageClass.class).withName("local").get();
-        assertThat(local.getReclaimPolicy()).isEqualTo("Retain");
-        assertThat(local.getVolumeBindingMode()).isEqualTo("WaitForFirstConsumer");
-        local.getMetadata().getAnnotations().clear();
-        api.resource(local).update();
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of());
 
         coreDns.delete();
-        addons.reconcile(cluster.spec(FIRST), ClusterState.of(), api);
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of());
         cluster.bundle = new Digest("sha256:" + "2".repeat(64));
-        addons.reconcile(cluster.spec(FIRST), ClusterState.of(coreDns.require()), api);
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of(coreDns.require()));
 
         assertThat(coreDns.get().getSpec().getTemplate().getSpec().getContainers())
                 .extracting(Container::getImage)
                 .containsExactly("coredns:2");
-        assertThat(live(local).getMetadata().getAnnotations()).isEmpty();
-    }
-
-    @Test
-    void anInterruptedProvisioningEndsWithOneRetainedVolumeOnItsHost() throws IOException {
-        AtomicInteger changes = new AtomicInteger();
-        volumes.watch(changes::incrementAndGet);
-        PersistentVolumeClaim claim = create(TestObjects.claim("db", FIRST));
-        String name = "pvc-" + claim.getMetadata().getUid();
-        String directory = volumes.create(
-                FIRST.host(), name, "default/db", cluster.spec(FIRST).assignment());
-
-        provision(claim);
-        provision(claim);
-
-        var spec = api.persistentVolumes().withName(name).require().getSpec();
-        assertThat(spec.getStorageClassName()).isEqualTo("local");
-        assertThat(spec.getCapacity()).isEqualTo(claim.getSpec().getResources().getRequests());
-        assertThat(spec.getLocal().getPath()).isEqualTo(directory);
-        assertThat(spec.getPersistentVolumeReclaimPolicy()).isEqualTo("Retain");
-        assertThat(spec.getClaimRef().getUid()).isEqualTo(claim.getMetadata().getUid());
-        assertThat(spec.getNodeAffinity().toString())
-                .contains(NodeSpec.HOST_LABEL, "operator=In", FIRST.host().value());
-        await().until(() -> changes.get() > 0);
-        assertThat(volumes.all())
-                .containsExactly(new Volumes.HostVolume(name, "default/db", TestCluster.ID, FIRST.host(), 0));
-
-        volumes.erase(volumes.all().get(0));
-        await().until(() -> volumes.all().isEmpty());
-    }
-
-    @Test
-    void aRestoredVolumeThatIsNotCachedYetPreventsAnEmptyOne() throws IOException {
-        for (int i = 0; i < 10; i++) { // fills the first page
-            create(TestObjects.volume("other-" + i, "other", "Available", 2020));
-        }
-        create(TestObjects.volume("restored", "db", "Available", 2020));
-
-        provision(create(TestObjects.claim("db", FIRST)));
-
-        assertThat(api.persistentVolumes().list().getItems()).hasSize(11);
-        assertThat(root).isEmptyDirectory();
     }
 
     @Test
@@ -286,11 +219,11 @@ class ClusterControllerApiIT {
     }
 
     @Test
-    void aLostHostGetsNeitherTrafficNorVolumes() throws IOException {
+    void aLostHostGetsNoTraffic() throws IOException {
         cluster.parameters.remove("virtual-ip");
         Service web = create(TestObjects.loadBalancer("web", 2020, 80));
         new LoadBalancers(List.of(WORKER.address()), Set.of()).reconcile(ClusterState.of(web), api);
-        ClusterState state = ClusterState.of(live(web), create(TestObjects.claim("db", WORKER)));
+        ClusterState state = ClusterState.of(live(web));
 
         assertThat(controller.reconcile(cluster.spec(FIRST), List.of(WORKER), state, api))
                 .isTrue();
@@ -298,9 +231,6 @@ class ClusterControllerApiIT {
         assertThat(live(web).getStatus().getLoadBalancer().getIngress())
                 .extracting(LoadBalancerIngress::getIp)
                 .containsExactly(FIRST.address(), SECOND.address(), THIRD.address());
-        assertThat(controller.reconcile(cluster.spec(FIRST), List.of(), state, api))
-                .as("while the volume cannot be created")
-                .isFalse();
     }
 
     @Test
@@ -314,7 +244,7 @@ class ClusterControllerApiIT {
                 .build());
 
         for (int round = 0; round < 2; round++) {
-            assertThatIOException().isThrownBy(() -> failing.reconcile(cluster.spec(FIRST), installed, api));
+            assertThatIOException().isThrownBy(() -> failing.reconcile(cluster.spec(FIRST), installed));
         }
     }
 

@@ -68,16 +68,11 @@ public final class TestObjects {
         return service;
     }
 
-    /** Returns a claim for which the scheduler has chosen a node. */
-    public static PersistentVolumeClaim claim(String name, Peer node) {
+    public static PersistentVolumeClaim claim(String name, String volume) {
         return new PersistentVolumeClaimBuilder()
-                .withNewMetadataLike(named(name))
-                .addToAnnotations("volume.kubernetes.io/selected-node", node.name())
-                .addToAnnotations("volume.kubernetes.io/storage-provisioner", "bowline.io/local")
-                .endMetadata()
+                .withMetadata(named(name))
                 .withNewSpec()
-                .withStorageClassName("local")
-                .withVolumeMode("Filesystem")
+                .withVolumeName(volume)
                 .withAccessModes("ReadWriteOnce")
                 .withNewResources()
                 .withRequests(SIZE)
@@ -86,11 +81,10 @@ public final class TestObjects {
                 .build();
     }
 
-    public static PersistentVolume volume(String name, String claim, String phase, int year) {
+    public static PersistentVolume volume(String name, String claim, Peer node) {
         return new PersistentVolumeBuilder()
                 .withNewMetadata()
                 .withName(name)
-                .withCreationTimestamp(year + "-01-01T00:00:00Z")
                 .endMetadata()
                 .withNewSpec()
                 .withAccessModes("ReadWriteOnce")
@@ -100,10 +94,18 @@ public final class TestObjects {
                 .withNamespace("default")
                 .withName(claim)
                 .endClaimRef()
+                .withNewNodeAffinity()
+                .withNewRequired()
+                .addNewNodeSelectorTerm()
+                .addNewMatchExpression()
+                .withKey(NodeSpec.HOST_LABEL)
+                .withOperator("In")
+                .withValues(node.host().value())
+                .endMatchExpression()
+                .endNodeSelectorTerm()
+                .endRequired()
+                .endNodeAffinity()
                 .endSpec()
-                .withNewStatus()
-                .withPhase(phase)
-                .endStatus()
                 .build();
     }
 

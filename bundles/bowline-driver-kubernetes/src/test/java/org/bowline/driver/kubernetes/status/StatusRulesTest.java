@@ -9,7 +9,6 @@ import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
@@ -29,7 +28,6 @@ import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.model.TestObjects;
 import org.bowline.driver.kubernetes.status.KubernetesStatus.Health;
-import org.bowline.driver.kubernetes.volume.Volumes;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.junit.jupiter.api.Test;
@@ -44,14 +42,13 @@ class StatusRulesTest {
             TestObjects.node(SECOND, "True"),
             TestObjects.node(THIRD, "True"),
             worker));
-    private final List<Volumes.HostVolume> volumes = new ArrayList<>();
 
     StatusRulesTest() throws IOException {}
 
     private KubernetesStatus status(Duration age) throws IOException {
         ClusterState state =
                 ClusterState.of(objects.toArray(HasMetadata[]::new)).withAge(age);
-        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty(), volumes);
+        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty());
     }
 
     private KubernetesStatus status() throws IOException {
@@ -62,8 +59,9 @@ class StatusRulesTest {
         return status().problems().stream().map(Reason::detail).toList();
     }
 
-    private void addVolume(String name, String claim, String clusterId, Peer node) {
-        volumes.add(new Volumes.HostVolume(name, "default/" + claim, clusterId, node.host(), 1));
+    private void addClaim(String claim, Peer node) {
+        objects.add(TestObjects.volume("pv-" + claim, claim, node));
+        objects.add(TestObjects.claim(claim, "pv-" + claim));
     }
 
     private void addDeployment(String name, int ready, int desired) {
@@ -81,7 +79,7 @@ class StatusRulesTest {
     @Test
     void aCacheOverItsLimitIsReportedWithTheRemedy() throws IOException {
         KubernetesStatus status = StatusRules.evaluate(
-                cluster.seenFrom(FIRST), Optional.empty(), Optional.of(new CacheOverflow("too many pods")), volumes);
+                cluster.seenFrom(FIRST), Optional.empty(), Optional.of(new CacheOverflow("too many pods")));
 
         assertThat(status.health()).isEqualTo(Health.DOWN);
         assertThat(status.problems().get(0).detail()).contains("size limit", "too many pods");
@@ -124,7 +122,7 @@ class StatusRulesTest {
     @Test
     void aNodeWithoutACacheIsNotHealthy() throws IOException {
         for (Peer self : List.of(FIRST, WORKER)) {
-            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), Optional.empty(), volumes)
+            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), Optional.empty())
                             .health())
                     .isEqualTo(Health.DOWN);
         }
@@ -140,11 +138,10 @@ class StatusRulesTest {
 
     @Test
     void aLostHostComesFirstAndNamesOnlyItsCurrentData() throws IOException {
-        addVolume("pv-db", "db", TestCluster.ID, WORKER);
-        addVolume("pv-old", "moved", TestCluster.ID, WORKER);
-        addVolume("pv-new", "moved", TestCluster.ID, FIRST);
-        addVolume("pv-earlier", "earlier", "deleted", WORKER);
-        objects.add(TestObjects.volume("pv-new", "moved", "Bound", 2020));
+        addClaim("db", WORKER);
+        addClaim("moved", FIRST);
+        objects.add(TestObjects.volume("pv-old", "moved", WORKER));
+        objects.add(TestObjects.volume("pv-earlier", "earlier", WORKER));
         addDeployment("web", 1, 2);
         cluster.powerOff(WORKER);
 
@@ -225,11 +222,8 @@ class StatusRulesTest {
 
     @Test
     void aClaimedVolumeOnARemovedHostIsAProblem() throws IOException {
-        PersistentVolumeClaim claim = TestObjects.claim("db", WORKER);
-        claim.getSpec().setVolumeName("pv-db");
-        objects.add(claim);
-        addVolume("pv-db", "db", TestCluster.ID, WORKER);
-        addVolume("pv-unused", "unused", TestCluster.ID, WORKER);
+        addClaim("db", WORKER);
+        objects.add(TestObjects.volume("pv-unused", "unused", WORKER));
         assertThat(problems()).isEmpty();
 
         cluster.nodes.remove(WORKER);
@@ -262,8 +256,7 @@ class StatusRulesTest {
     void aWorkerDoesNotClaimThatAnUnreachableHostResponds() throws IOException {
         cluster.stopAgent(SECOND);
 
-        KubernetesStatus status =
-                StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), Optional.empty(), volumes);
+        KubernetesStatus status = StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), Optional.empty());
 
         assertThat(status.problems().get(0).detail()).isEqualTo("host-b is unreachable");
         assertThat(status.api()).isEmpty();
@@ -322,7 +315,7 @@ class StatusRulesTest {
 
     @Test
     void theDataOnALostHostIsNamedWithoutTheApi() throws IOException {
-        addVolume("pv-db", "db", TestCluster.ID, WORKER);
+        addClaim("db", WORKER);
         cluster.powerOff(WORKER);
 
         assertThat(status(ClusterState.MAX_AGE).problems().get(0).detail()).contains("default/db");

@@ -1,0 +1,139 @@
+package org.bowline.volumes.control;
+
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Plan;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.volumes.control.VolumeIndex.Use;
+import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.state.Snapshot.Source;
+
+/**
+ * Decides what happens to the volumes of hosts that leave the cluster. Pure functions, which need no nodes or claims.
+ */
+record DepartureRules(ClusterVolumes cluster) {
+    /** Returns the volumes that must move before the hosts leave. */
+    List<Source> toMove(Set<HostId> hosts) {
+        return cluster.volumes().all().stream()
+                .filter(volume -> hosts.contains(volume.source().host())
+                        && whyNotCopied(volume).isEmpty())
+                .map(Volume::source)
+                .toList();
+    }
+
+    private Optional<String> whyNotCopied(Volume volume) {
+        if (!volume.isCurrent()) {
+            return Optional.of("it is not the claim's current volume");
+        }
+        if (cluster.policy().excludes(volume.source().namespace())) {
+            return Optional.of("its namespace is excluded from snapshots");
+        }
+        return switch (volume.fault()) {
+            case MISSING -> Optional.of("its files are missing");
+            case SUPERSEDED -> Optional.of("its host reports that it was replaced");
+            case NONE, MISBOUND -> Optional.empty();
+        };
+    }
+
+    Plan.Builder evacuation(HostId host) {
+        Plan.Builder plan = newPlan(List.of(host));
+        for (Volume volume : currentOn(host)) {
+            Optional<String> obstacle = whyNotCopied(volume);
+            if (obstacle.isPresent()) {
+                add(plan, volume, staysOn(host) + ", because " + obstacle.get());
+                warnUnavailable(plan, volume.source());
+            } else {
+                add(plan, volume, "first moves to another node without loss, which restarts its pods");
+            }
+        }
+        return plan;
+    }
+
+    Plan loss(HostId host) {
+        Plan.Builder plan = newPlan(List.of(host));
+        for (Volume volume : currentOn(host)) {
+            add(plan, volume, staysOn(host));
+            warnUnavailable(plan, volume.source());
+        }
+        return plan.build();
+    }
+
+    Plan deletion() {
+        List<HostId> hosts = cluster.volumes().all().stream()
+                .map(volume -> volume.source().host())
+                .distinct()
+                .toList();
+        Plan.Builder plan = newPlan(hosts);
+        List<Volume> current =
+                cluster.volumes().all().stream().filter(Volume::isCurrent).toList();
+        for (Volume volume : current) {
+            Source source = volume.source();
+            Optional<String> obstacle = whyNotCopied(volume);
+            if (obstacle.isEmpty() && cluster.copies().isReachable(source.host())) {
+                add(plan, volume, staysOn(source.host()) + ", and gets a last snapshot once its pods have stopped");
+            } else {
+                String why = obstacle.map(reason -> "because " + reason)
+                        .orElse("until " + cluster.name(source.host()) + " is reachable");
+                add(plan, volume, staysOn(source.host()));
+                plan.warning("%s gets no last snapshot %s. %s".formatted(source.claim(), why, newestCopy(source)));
+            }
+        }
+        if (!current.isEmpty()) {
+            plan.stays(
+                    "No volume is erased. In a new cluster, a claim with the same namespace and name gets its volume back");
+        }
+        return plan.build();
+    }
+
+    /** Starts a plan with the volumes on the hosts that are not current. */
+    private Plan.Builder newPlan(List<HostId> hosts) {
+        Plan.Builder plan = Plan.titled("Volumes").section("Volumes");
+        for (HostId host : hosts) {
+            if (on(host).stream().anyMatch(volume -> volume.use() == Use.REPLACED)) {
+                plan.stays("The replaced volumes on " + cluster.name(host) + " are kept there until you delete them");
+            }
+            if (on(host).stream().anyMatch(volume -> volume.use() == Use.UNRECORDED)) {
+                plan.warning(
+                        cluster.name(host) + " keeps unrecorded volumes, which may have newer data; see volume:list");
+            }
+        }
+        return plan;
+    }
+
+    private List<Volume> on(HostId host) {
+        return cluster.volumes().all().stream()
+                .filter(volume -> volume.source().host().equals(host))
+                .toList();
+    }
+
+    private List<Volume> currentOn(HostId host) {
+        return on(host).stream().filter(Volume::isCurrent).toList();
+    }
+
+    private String staysOn(HostId host) {
+        return "stays on " + cluster.name(host);
+    }
+
+    private static void add(Plan.Builder plan, Volume volume, String what) {
+        Long bytes = volume.bytes();
+        plan.change(volume.source().claim(), what, bytes == null || bytes == 0 ? "" : CommandOutput.size(bytes));
+        plan.basedOn(volume.source().volume());
+    }
+
+    private void warnUnavailable(Plan.Builder plan, Source volume) {
+        plan.warning("Pods that use %s stay down until you restore a snapshot or add %s again. %s"
+                .formatted(volume.claim(), cluster.name(volume.host()), newestCopy(volume)));
+    }
+
+    private String newestCopy(Source volume) {
+        return cluster.snapshots().ofVolume(volume.volume()).stream()
+                .filter(snapshot -> !cluster.copies().elsewhere(snapshot).isEmpty())
+                .findFirst()
+                .map(snapshot -> "The newest snapshot on another host is from "
+                        + snapshot.time().truncatedTo(ChronoUnit.SECONDS))
+                .orElse("No other reachable host has a snapshot of it");
+    }
+}
