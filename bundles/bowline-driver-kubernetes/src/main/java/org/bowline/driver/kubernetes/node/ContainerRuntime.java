@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.MountPoints;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
@@ -56,6 +57,23 @@ record ContainerRuntime(NodePaths paths) {
             FileTree.delete(paths.node().resolve("containerd"));
             Files.createDirectories(NodePaths.RUNTIME);
         }
+    }
+
+    /**
+     * Returns whether etcd was restored from a snapshot after the containers were started. The first call, which must
+     * precede the start of the kubelet, records the current recovery.
+     *
+     * @param directory exists for as long as the containers do
+     */
+    static boolean predatesRestore(Path directory, Optional<Recovery> recovery) throws IOException {
+        Path file = directory.resolve("recovery-epoch");
+        if (!Files.exists(file)) {
+            String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
+            AtomicFiles.replace(file, epoch.getBytes(StandardCharsets.US_ASCII));
+        }
+        long started = Long.parseLong(Files.readString(file));
+        return recovery.filter(latest -> !latest.snapshot().isEmpty() && latest.epoch() > started)
+                .isPresent();
     }
 
     Optional<String> problem() {

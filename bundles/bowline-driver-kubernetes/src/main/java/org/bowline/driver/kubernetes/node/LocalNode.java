@@ -156,6 +156,9 @@ public final class LocalNode {
         Optional<String> noApi = spec.isControlPlane()
                 ? runControlPlane(spec, current, values)
                 : client.probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
+        if (noApi.isEmpty()) {
+            restartAfterRestore(spec, recovery);
+        }
         if (Files.exists(PodNetwork.RULES_FLUSHED)) {
             daemon("kube-proxy").stop();
             Files.delete(PodNetwork.RULES_FLUSHED);
@@ -281,6 +284,20 @@ public final class LocalNode {
         }
         if (!Files.exists(file) || Math.abs(jump) > CLOCK_JUMP) {
             NodePaths.writeConfig("boot-time", Long.toString(bootTime));
+        }
+    }
+
+    /**
+     * Running containers may have another version, password or volume than the restored objects specify. They are
+     * stopped only once the API responds, so that a restore that fails does not take the applications down.
+     */
+    private void restartAfterRestore(NodeSpec spec, Optional<Recovery> recovery) throws IOException {
+        if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery)) {
+            String activity = "Restarting the containers, because etcd was restored";
+            LOG.info(activity);
+            publish(spec, activity);
+            stopContainers();
+            throw new NotReadyException(activity);
         }
     }
 

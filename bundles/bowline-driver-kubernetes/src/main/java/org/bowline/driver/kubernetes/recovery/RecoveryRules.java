@@ -46,16 +46,25 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 .phrase(spec.assignment().name())
                 .basedOn(job.cluster(), spec.self().host().value(), Long.toString(job.previousEpoch()));
         if (job.phase() == RecoveryJob.Phase.TAKING_OVER) {
-            plan.change("", name + " takes over the group, which has no quorum");
+            plan.change("", name + " takes over the group, which has no quorum")
+                    .warning(
+                            "If " + name
+                                    + " has missed a move or a restore of a volume, its claim may return to the earlier volume. Check volume:list afterwards");
         }
         if (job.snapshot().isEmpty()) {
             plan.change("", "etcd continues with the data on " + name)
                     .warning("Changes that had not reached " + name + " are lost")
+                    .warning("Volumes on lost hosts stay unavailable until the host returns or you use volume:restore")
                     .warning("Afterwards, replace or remove the nodes that are lost for good");
         } else {
             plan.change("", "etcd returns to the snapshot " + job.snapshot())
+                    .change("", "All containers are restarted")
                     .warning(
-                            "All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs");
+                            "All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs")
+                    .warning(
+                            "Applications return to the versions and values of the snapshot, but keep their current data")
+                    .stays("Each claim keeps its current volume, even if it was moved or restored after the snapshot")
+                    .stays("The volumes of claims that were created after the snapshot are kept as unused");
         }
         if (spec.controlPlane().size() > 1) {
             plan.change(

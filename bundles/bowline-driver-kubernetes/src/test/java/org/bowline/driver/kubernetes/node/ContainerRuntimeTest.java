@@ -2,10 +2,27 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import org.bowline.driver.kubernetes.model.TestNodes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ContainerRuntimeTest {
+    @Test
+    void onlyContainersFromBeforeARestoreAreOutdated(@TempDir Path before, @TempDir Path after) throws IOException {
+        Optional<Recovery> quorum = Optional.of(new Recovery("edge", 1, TestNodes.FIRST.host(), ""));
+        Optional<Recovery> restore = Optional.of(new Recovery("edge", 2, TestNodes.FIRST.host(), "000001-manual"));
+        assertThat(ContainerRuntime.predatesRestore(before, Optional.empty())).isFalse();
+        assertThat(ContainerRuntime.predatesRestore(before, quorum)).isFalse();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(ContainerRuntime.predatesRestore(before, restore)).isTrue();
+            assertThat(ContainerRuntime.predatesRestore(after, restore)).isFalse();
+        }
+    }
+
     private static final String SHIM = "/usr/bin/containerd-shim-runc-v2 -namespace k8s.io"
             + " -id 1e5df0c20917b1066c4bcc1be8313afd767c62876251bbab141791d0f419d800 -address ";
 
