@@ -43,6 +43,11 @@ final class MemoryVolumes implements Volumes {
     }
 
     @Override
+    public List<Volumes.Volume> currentAndReplaced() {
+        return current();
+    }
+
+    @Override
     public void erase(String id, Actor actor) throws IOException {
         RefusedException.throwIf(Optional.ofNullable(site.eraseRefusals.poll()));
         site.volumes.removeIf(volume -> volume.id().equals(id));
@@ -65,7 +70,16 @@ final class MemoryVolumes implements Volumes {
 
     @Override
     public void setOrigin(Set<String> ids, Origin origin) {
-        site.volumes.replaceAll(volume -> ids.contains(volume.id()) ? volume.withOrigin(origin) : volume);
+        site.volumes.replaceAll(volume -> ids.contains(volume.id())
+                ? new Volumes.Volume(
+                        volume.id(),
+                        volume.claim(),
+                        volume.host(),
+                        volume.hostName(),
+                        volume.bytes(),
+                        Optional.of(origin),
+                        volume.stopped())
+                : volume);
     }
 
     @Override

@@ -97,17 +97,13 @@ public final class ApplicationVolumes implements Volumes {
             listed = index.all().stream()
                     .filter(VolumeIndex.Volume::isCurrent)
                     .map(volume -> describe(volume, view, disks))
-                    .map(volume -> catalog.origins()
-                            .of(volume.id())
-                            .map(volume::withOrigin)
-                            .orElse(volume))
                     .toList();
             listedFrom = inputs;
         }
         return listed;
     }
 
-    private static Volume describe(VolumeIndex.Volume volume, GroupView view, Map<HostId, DiskReport> disks) {
+    private Volume describe(VolumeIndex.Volume volume, GroupView view, Map<HostId, DiskReport> disks) {
         Source source = volume.source();
         return new Volume(
                 source.volume(),
@@ -115,7 +111,7 @@ public final class ApplicationVolumes implements Volumes {
                 source.host(),
                 view.name(source.host()),
                 Optional.ofNullable(volume.bytes()),
-                Optional.empty(),
+                catalog.origins().of(source.volume()),
                 SpaceMonitor.whyStopped(source, disks, view.name(source.host())));
     }
 
@@ -132,6 +128,15 @@ public final class ApplicationVolumes implements Volumes {
     @Override
     public void reserveForeign(Predicate<String> claims) throws IOException {
         new ForeignVolumes(kubernetes.api()).reserve(claims);
+    }
+
+    @Override
+    public List<Volume> currentAndReplaced() {
+        GroupView view = group.view();
+        Stream<Volume> replaced = reader.recorded().all().stream()
+                .filter(volume -> volume.use() == VolumeIndex.Use.REPLACED)
+                .map(volume -> describe(volume, view, Map.of()));
+        return Stream.concat(current().stream(), replaced).toList();
     }
 
     @Override

@@ -249,7 +249,7 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     private Outcome<Task> erase(Task task, StepAttempt attempt) throws IOException {
-        for (Volume volume : volumes.requireVolumes().current()) {
+        for (Volume volume : volumes.requireVolumes().currentAndReplaced()) {
             if (task.request().erase().contains(volume.id())) {
                 try {
                     claims.erase(volume, task.request().actor(), attempt);

@@ -180,8 +180,7 @@ final class PlanBuilder {
         addVolumes(erased, "erased");
         addVolumes(volumes.stream().filter(volume -> !erased.contains(volume)).toList(), "kept");
         if (!erased.isEmpty()) {
-            warn(
-                    "Any snapshots of the erased volumes, and the volumes that they replaced, are kept until you delete them");
+            warn("Any snapshots of the erased volumes are kept until you delete them");
         }
         return erased;
     }

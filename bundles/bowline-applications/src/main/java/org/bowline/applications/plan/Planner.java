@@ -260,7 +260,7 @@ public final class Planner {
         Map<String, String> claims = plan.from().rendered().claims();
         List<Volume> volumes = state.application()
                 .withClaims(claims.keySet())
-                .volumes(data.volumes().current());
+                .volumes(data.volumes().currentAndReplaced());
         if (hasFailedToUninstall(state) && state.newest() > 0) {
             plan.warn("The last attempt to uninstall failed, so the chart's hooks are skipped");
         }

@@ -30,7 +30,7 @@ public interface Volumes {
     }
 
     /**
-     * A claim's current volume. The next claim with the same name gets it automatically, even in a new cluster.
+     * A volume. While it is current, the next claim with the same name gets it automatically, even in a new cluster.
      *
      * @param id the name of its PersistentVolume
      * @param bytes the approximate size of its files; empty until its host has measured them
@@ -49,10 +49,6 @@ public interface Volumes {
             this(id, claim, host, hostName, bytes, Optional.empty(), Optional.empty());
         }
 
-        public Volume withOrigin(Origin other) {
-            return new Volume(id, claim, host, hostName, bytes, Optional.of(other), stopped);
-        }
-
         /** Returns the claim's name without its namespace. */
         public String claimName() {
             return claim.substring(claim.indexOf('/') + 1);
@@ -64,6 +60,9 @@ public interface Volumes {
      * host, and does not block.
      */
     List<Volume> current();
+
+    /** Like {@link #current}, followed by the volumes that a restore, a move or a reset has replaced. */
+    List<Volume> currentAndReplaced();
 
     /**
      * Erases a volume whose claim has been deleted, and records that in the audit log. Its snapshots are kept.

@@ -62,6 +62,9 @@ class VolumeUserApiIT extends VolumeScenario {
 
         assertThat(finish()).isEmpty();
         assertThat(a.service.current()).extracting(Volumes.Volume::origin).containsExactly(Optional.of(FIRST));
+        assertThat(a.service.currentAndReplaced())
+                .extracting(Volumes.Volume::id)
+                .containsExactly(current().volume(), original.volume());
     }
 
     @Test
