@@ -75,6 +75,16 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
             }
         }
         eligibility.cannotTakeOver().ifPresent(plan::refuse);
+        if (eligibility
+                .usage()
+                .cluster()
+                .filter(cluster -> cluster.provider().driver().equals("kubernetes"))
+                .isPresent()) {
+            plan.stays("No volume is erased")
+                    .warning(
+                            "If " + self
+                                    + " has missed a move or a restore of a volume, its claim may return to the earlier volume. Check volume:list afterwards");
+        }
         return plan.stays(CONTENT_UNCHANGED)
                 .stays("All hosts currently known to " + self + " stay linked")
                 .stays("Changes that exist only on another host are set aside and listed on that host")
