@@ -83,7 +83,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
             plan.stays("No volume is erased")
                     .warning(
                             "If " + self
-                                    + " has missed a move or a restore of a volume, its claim may return to the earlier volume. Check volume:list afterwards");
+                                    + " has missed a move or a restore of a volume, its claim may be unavailable or return to the earlier volume. Check volume:list afterwards");
         }
         return plan.stays(CONTENT_UNCHANGED)
                 .stays("All hosts currently known to " + self + " stay linked")

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;
@@ -22,6 +24,8 @@ import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.ObjectIndex;
 import org.bowline.volumes.state.ClaimRecords;
+import org.bowline.volumes.state.Copies;
+import org.bowline.volumes.state.HolderReport;
 import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.SnapshotCatalog;
@@ -41,6 +45,7 @@ public final class ClusterReader {
     private final Settings settings;
     private final SnapshotCatalog catalog;
     private final Slice<Cluster> clusters;
+    private final Slice<PendingRoleRemoval> departures;
     private final ClaimRecords records;
     private final Inventories inventories;
     private final AtomicReference<@Nullable Indexed> withClaims = new AtomicReference<>();
@@ -70,6 +75,12 @@ public final class ClusterReader {
         this.records = records;
         this.inventories = inventories;
         clusters = group.slice(Cluster.SLICE, Cluster.class);
+        departures = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
+    }
+
+    /** Returns whether any claim has had a volume. Works on any host. */
+    boolean hasRecords() {
+        return !records.all().isEmpty();
     }
 
     /** Returns whether the group has a Kubernetes cluster. Works on any host. */
@@ -127,6 +138,26 @@ public final class ClusterReader {
     /** Returns the {@link #recorded} volumes as if there were no cluster. Works on any host. Does not block. */
     public ClusterVolumes withoutCluster() throws RefusedException {
         return with(recorded(), List.of());
+    }
+
+    /**
+     * Like {@link #withoutCluster}, but a host counts as unreachable until it has stopped the deleted cluster's pods.
+     */
+    ClusterVolumes afterDeletion() throws RefusedException {
+        ClusterVolumes all = withoutCluster();
+        Map<HostId, HolderReport> stopped = new HashMap<>(all.copies().reports());
+        departures
+                .all()
+                .values()
+                .forEach(pending -> stopped.remove(pending.value().host()));
+        return new ClusterVolumes(
+                all.nodes(),
+                all.leaving(),
+                all.names(),
+                all.volumes(),
+                all.snapshots(),
+                new Copies(stopped),
+                all.policy());
     }
 
     private ClusterVolumes with(VolumeIndex volumes) throws IOException {

@@ -67,6 +67,19 @@ public record ClusterVolumes(
     }
 
     /**
+     * Chooses the hosts for a volume's copies when there is no cluster. They have already been trusted with its data.
+     */
+    List<HostId> earlierHolders(Source volume, int count) {
+        return snapshots.ofVolume(volume.volume()).stream()
+                .flatMap(snapshot -> snapshot.holders().keySet().stream().sorted())
+                .distinct()
+                .filter(host -> !host.equals(volume.host()) && names.containsKey(host))
+                .sorted(Comparator.comparing(host -> !copies.isReachable(host)))
+                .limit(count)
+                .toList();
+    }
+
+    /**
      * Chooses the nodes for a volume's copies. Rendezvous hashing keeps the choice stable, so only changes are sent.
      */
     List<HostId> copyTargets(Source volume, int count) {

@@ -60,7 +60,9 @@ record Schedule(ClusterVolumes cluster, Instant now) {
             if (volume.hasFiles() && isReadable(volume) && needsLastSnapshot(volume)) {
                 Trigger trigger = volume.use() == Use.UNRECORDED ? Trigger.RECOVERED : Trigger.RELEASED;
                 // A new volume is unused until its claim has been bound.
-                Duration delay = volume.use() == Use.UNUSED ? untilFirst(volume) : Duration.ZERO;
+                boolean mayBeBinding =
+                        volume.use() == Use.UNUSED && !cluster.nodes().isEmpty();
+                Duration delay = mayBeBinding ? untilFirst(volume) : Duration.ZERO;
                 upcoming.add(new Upcoming(
                         new Task(List.of(volume.source()), trigger), delay.isNegative() ? Duration.ZERO : delay));
             }

@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs this node's jobs. On the first ready node, it also carries out the {@link Schedule} and the
- * {@link CopyPlacement}. Those rules are evaluated only when their input has changed or something is due.
+ * {@link CopyPlacement}. Those rules are evaluated only when their input has changed or something is due. After the
+ * deletion of the cluster, the leader only takes the last snapshots.
  *
  * <p>Owns the thread {@code bowline-snapshots}, an {@link OperationRunner} and the {@link ScheduledSnapshots}.
  */
@@ -122,7 +123,7 @@ public final class SnapshotController {
     }
 
     private void onChange() {
-        if (reader.hasCluster()) {
+        if (reader.hasCluster() || reader.hasRecords()) {
             loop.wake();
         }
     }
@@ -149,13 +150,16 @@ public final class SnapshotController {
         return ReconcileLoop.min(MAX_SLEEP, Duration.between(now, last.until()));
     }
 
-    /** Returns empty unless this node has a running API server and a fresh cache. */
+    /** Returns empty unless this node has a running API server and a fresh cache, or leads after a deletion. */
     private Optional<Input> readInput() {
         GroupView view = group.view();
-        if (!view.voter() || !reader.hasCluster()) {
+        if (!view.voter() || !(reader.hasCluster() || reader.hasRecords())) {
             return Optional.empty();
         }
         try {
+            if (!reader.hasCluster()) {
+                return Optional.of(new Input(view.revision(), endedTasks.get(), reader.afterDeletion()));
+            }
             Input input = new Input(view.revision(), endedTasks.get(), reader.cached());
             return input.cluster().servesApi(view.self()) ? Optional.of(input) : Optional.empty();
         } catch (IOException e) {
@@ -167,6 +171,9 @@ public final class SnapshotController {
     /** Does what is due, and returns the time until more is. */
     private Duration reconcile(ClusterVolumes cluster, Instant now) {
         Schedule schedule = new Schedule(cluster, now);
+        if (cluster.nodes().isEmpty()) {
+            return scheduled.startDue(schedule);
+        }
         try {
             Duration nextRestore = startRestores(schedule);
             Duration nextSnapshot = scheduled.startDue(schedule);

@@ -24,7 +24,10 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Takes snapshots from a control-plane node. Thread-safe. Calls block on the API server and on other hosts. */
+/**
+ * Takes snapshots from a control-plane node, or from the leader of a group without a cluster. Thread-safe. Calls block
+ * on the API server and on other hosts.
+ */
 @Component(service = Snapshotter.class)
 public final class Snapshotter {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
@@ -67,8 +70,12 @@ public final class Snapshotter {
         }
     }
 
+    private ClusterVolumes read() throws IOException {
+        return reader.hasCluster() ? reader.cached() : reader.withoutCluster();
+    }
+
     private void takeOnHost(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
-        ClusterVolumes cluster = reader.cached();
+        ClusterVolumes cluster = read();
         HostId host = volumes.get(0).host();
         if (!cluster.copies().isReachable(host)) {
             String reason = cluster.name(host) + ", which has " + volumes.get(0).claim() + ", is unreachable";
@@ -78,9 +85,10 @@ public final class Snapshotter {
         }
         List<String> names = volumes.stream().map(Source::volume).toList();
         // The pods of a released volume's claim already use another volume.
-        List<NodeTasks.ContainerHook> hooks = trigger == Trigger.RELEASED || trigger == Trigger.RECOVERED
-                ? List.of()
-                : Pods.readHooks(kubernetes, volumes);
+        List<NodeTasks.ContainerHook> hooks =
+                !reader.hasCluster() || trigger == Trigger.RELEASED || trigger == Trigger.RECOVERED
+                        ? List.of()
+                        : Pods.readHooks(kubernetes, volumes);
         NodeTasks.Take request =
                 new NodeTasks.Take(names, hooks, cluster.policy().maxPause());
         Map<String, Snapshot.Contents> taken = tasks.take(host, name + names, request, watcher);
@@ -90,7 +98,7 @@ public final class Snapshotter {
             Origin origin = catalog.origins().of(volume.volume()).orElse(null);
             checked.put(
                     volume,
-                    validate(reader.cached(), volume, taken.get(volume.volume()), Instant.now())
+                    validate(read(), volume, taken.get(volume.volume()), Instant.now())
                             .withOrigin(origin));
         }
         watcher.check();
@@ -120,12 +128,15 @@ public final class Snapshotter {
 
     /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
     void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
-        ClusterVolumes cluster = reader.cached();
+        ClusterVolumes cluster = read();
         // A host must not fill other disks with volumes that it has invented.
         int copies = trigger == Trigger.RECOVERED ? 0 : cluster.policy().copies();
         catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
             if (catalog.index().named(volume, name).isEmpty()) {
-                List<HostId> holders = new ArrayList<>(cluster.copyTargets(volume, copies));
+                List<HostId> holders = new ArrayList<>(
+                        cluster.nodes().isEmpty()
+                                ? cluster.earlierHolders(volume, copies)
+                                : cluster.copyTargets(volume, copies));
                 holders.add(volume.host());
                 edit.add(name, trigger, volume, contents, holders);
             }

@@ -350,7 +350,7 @@ public final class Replicator implements ProtocolHandler {
     public void handle(Channel channel) throws IOException {
         awaitSerial(Json.read(Frames.receive(channel, 32, INTERVAL), Long.class));
         boolean voter = group.view().voters().contains(channel.peer());
-        if (!voter && !catalog.mayHold(channel.peer())) {
+        if (!voter && !catalog.mayFetch(channel.peer())) {
             throw new IOException(channel.peer() + " is not a node of the cluster");
         }
         Set<Digest> roots = voter

@@ -73,7 +73,12 @@ public final class SnapshotCatalog {
         clusters = group.slice(Cluster.SLICE, Cluster.class);
     }
 
-    /** Returns whether a host may fetch and offer snapshots, which only the cluster's nodes may. */
+    /** Returns whether a host may fetch the snapshots that are assigned to it, as after the deletion of the cluster. */
+    public boolean mayFetch(HostId host) {
+        return clusters.get(Cluster.KEY).isEmpty() || mayHold(host);
+    }
+
+    /** Returns whether a host may offer snapshots, which only the cluster's nodes may. */
     public boolean mayHold(HostId host) {
         return clusters.get(Cluster.KEY)
                 .flatMap(cluster -> cluster.value().node(host))

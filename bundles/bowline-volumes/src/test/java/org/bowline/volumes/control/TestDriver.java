@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Subscription;
+import org.bowline.api.cluster.Cluster;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
@@ -58,7 +59,12 @@ final class TestDriver {
 
         @Override
         public Optional<String> clusterId() {
-            return Optional.of("cluster-1");
+            return site.agents
+                    .get(0)
+                    .group
+                    .slice(Cluster.SLICE, Cluster.class)
+                    .get(Cluster.KEY)
+                    .map(cluster -> cluster.value().id());
         }
 
         @Override

@@ -49,7 +49,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             plan.change("", name + " takes over the group, which has no quorum")
                     .warning(
                             "If " + name
-                                    + " has missed a move or a restore of a volume, its claim may return to the earlier volume. Check volume:list afterwards");
+                                    + " has missed a move or a restore of a volume, its claim may be unavailable or return to the earlier volume. Check volume:list afterwards");
         }
         if (job.snapshot().isEmpty()) {
             plan.change("", "etcd continues with the data on " + name)

@@ -1,0 +1,59 @@
+package org.bowline.volumes.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.volumes.TestCluster.A;
+import static org.bowline.volumes.TestCluster.B;
+
+import java.util.Set;
+import org.bowline.api.plan.Plan;
+import org.bowline.volumes.TestCluster;
+import org.bowline.volumes.control.VolumeIndex.Use;
+import org.bowline.volumes.state.Snapshot;
+import org.junit.jupiter.api.Test;
+
+class DepartureRulesTest {
+    private final TestCluster cluster = new TestCluster();
+
+    private DepartureRules rules() {
+        return new DepartureRules(cluster.view());
+    }
+
+    @Test
+    void allCurrentVolumesMoveUnlessTheyAreExcluded() {
+        Snapshot.Source unused = cluster.addVolume("shop/kept", A, Use.UNUSED);
+        cluster.addVolume("shop/data", A, Use.REPLACED);
+        cluster.addVolume("shop/other", B, Use.BOUND);
+        cluster.addVolume("logs/data", A, Use.BOUND);
+        cluster.excluded.add("logs");
+
+        assertThat(rules().toMove(Set.of(A))).containsExactly(cluster.data, unused);
+        assertThat(rules().evacuation(A).build().warnings())
+                .singleElement()
+                .asString()
+                .contains("logs/data");
+    }
+
+    @Test
+    void theLossOfANodeNamesTheNewestCopyOnAnotherHost() {
+        Snapshot copied = cluster.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
+        cluster.add(Snapshot.Trigger.SCHEDULED, 5, A);
+
+        assertThat(rules().loss(A).warnings())
+                .singleElement()
+                .asString()
+                .contains("shop/data", copied.time().toString());
+    }
+
+    @Test
+    void aDeletionNamesWhatGetsNoLastSnapshotButIsNotRefused() {
+        cluster.addVolume("shop/other", B, Use.BOUND);
+        Plan healthy = rules().deletion();
+        cluster.lost.add(B);
+        Plan broken = rules().deletion();
+
+        assertThat(healthy.warnings()).isEmpty();
+        assertThat(broken.warnings()).singleElement().asString().contains("shop/other", "edge-b");
+        assertThat(broken.refused()).isEmpty();
+        assertThat(broken.fingerprint()).isNotEqualTo(healthy.fingerprint());
+    }
+}
