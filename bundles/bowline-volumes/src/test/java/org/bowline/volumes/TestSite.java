@@ -40,19 +40,12 @@ import org.bowline.volumes.state.SnapshotSettings;
 /** Linked hosts that store snapshots on disk, and copy them over an in-memory network. All are control-plane nodes. */
 public final class TestSite implements AutoCloseable {
     public final MemoryPresence.Board board = new MemoryPresence.Board();
-    public final MemorySettings settings = new MemorySettings();
+    public final MemorySettings settings = defaultSettings();
     public final LoopbackNetwork network = new LoopbackNetwork();
     public final List<Agent> agents = new ArrayList<>();
     private final MemoryGroup.World world = new MemoryGroup.World();
 
     public TestSite(Path directory, String... names) throws IOException {
-        Map<String, List<String>> defaults = new HashMap<>();
-        for (var field : SnapshotSettings.Config.class.getDeclaredMethods()) {
-            defaults.put(
-                    field.getName(),
-                    field.getDefaultValue() instanceof Integer number ? List.of(number.toString()) : List.of());
-        }
-        settings.put("bowline.snapshots", defaults);
         for (String name : names) {
             agents.add(new Agent(name, directory.resolve(name)));
         }
@@ -63,6 +56,33 @@ public final class TestSite implements AutoCloseable {
         }
         leader.setDesiredVoters(agents.stream().map(agent -> agent.id).collect(Collectors.toSet()));
         setLeaving(Set.of());
+    }
+
+    public static MemorySettings defaultSettings() {
+        MemorySettings settings = new MemorySettings();
+        Map<String, List<String>> defaults = new HashMap<>();
+        for (var field : SnapshotSettings.Config.class.getDeclaredMethods()) {
+            defaults.put(
+                    field.getName(),
+                    field.getDefaultValue() instanceof Integer number ? List.of(number.toString()) : List.of());
+        }
+        settings.put("bowline.snapshots", defaults);
+        return settings;
+    }
+
+    public static Cluster cluster(String id, List<Cluster.Node> nodes) {
+        Cluster.Provider provider = new Cluster.Provider("kubernetes", null, "Kubernetes", Map.of());
+        return new Cluster(
+                id,
+                "edge",
+                provider,
+                nodes.get(0).host(),
+                Cluster.Phase.RUNNING,
+                "",
+                Instant.EPOCH,
+                nodes,
+                UpgradeProgress.NONE,
+                Map.of());
     }
 
     public void set(String field, String value) throws IOException {
@@ -78,18 +98,7 @@ public final class TestSite implements AutoCloseable {
                     agent.id, 1, NodeRole.CONTROL_PLANE, nodes.isEmpty(), stage, "", 0, agent.name, nodes.size()));
         }
         Agent leader = agents.get(0);
-        Cluster.Provider provider = new Cluster.Provider("kubernetes", null, "Kubernetes", Map.of());
-        Cluster cluster = new Cluster(
-                "cluster-1",
-                "edge",
-                provider,
-                leader.id,
-                Cluster.Phase.RUNNING,
-                "",
-                Instant.EPOCH,
-                nodes,
-                UpgradeProgress.NONE,
-                Map.of());
+        Cluster cluster = cluster("cluster-1", nodes);
         leader.group.commit(Commit.of(
                 Actor.SYSTEM, leader.group.slice(Cluster.SLICE, Cluster.class).put(Cluster.KEY, cluster)));
     }

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +52,7 @@ final class GuestbookTarget implements SafetyTarget {
             .proxy(HttpClient.Builder.NO_PROXY)
             .version(HttpClient.Version.HTTP_1_1)
             .build();
-    private final Set<String> etcdSnapshots = new HashSet<>();
+    private final List<String> etcdSnapshots = new ArrayList<>();
     private final Path key;
     private Agent alone; // has already waited for the others in this round
     private int serial = 1; // makes names, values and versions unique
@@ -185,8 +184,8 @@ final class GuestbookTarget implements SafetyTarget {
     private void restoreEtcd(Choices choices) throws IOException {
         Agent leader = operator.leader();
         List<String> names = leader.rest().get("/kubernetes/snapshots").findValuesAsText("name");
-        String snapshot =
-                choices.pick(names.stream().filter(etcdSnapshots::contains).toList());
+        String snapshot = choices.pickEarlier(
+                etcdSnapshots.stream().filter(names::contains).toList());
         operator.confirm("POST", "/kubernetes/recover", Map.of("snapshot", snapshot, "confirm", "edge"));
         operator.prefer(leader);
     }

@@ -1,5 +1,6 @@
 package org.bowline.testkit.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,13 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 
 /** The processes and files of a {@link TestApiServer}. The processes exit with this JVM, even if it is killed. */
@@ -153,6 +157,38 @@ final class ControlPlaneProcesses implements Closeable {
                 .map(key -> "del " + key + "\n")
                 .collect(Collectors.joining());
         run("\n" + deletions + "\n\n", "etcdctl", "--endpoints=" + etcdUrl, "--command-timeout=1m", "txn");
+    }
+
+    /** Returns the selected keys of Kubernetes, with their values in Base64. */
+    Map<String, String> readKeys(Predicate<String> selected) throws IOException {
+        String json = run(
+                "",
+                "etcdctl",
+                "--endpoints=" + etcdUrl,
+                "--command-timeout=1m",
+                "get",
+                "--prefix",
+                "-w",
+                "json",
+                "/registry/");
+        Map<String, String> values = new TreeMap<>();
+        for (JsonNode entry : Json.MAPPER.readTree(json).path("kvs")) {
+            values.put(
+                    new String(entry.path("key").binaryValue(), StandardCharsets.UTF_8),
+                    entry.path("value").asText());
+        }
+        values.keySet().removeIf(selected.negate());
+        return values;
+    }
+
+    /** Writes the result of {@link #readKeys} in one transaction. */
+    void putKeys(Map<String, String> values) throws IOException {
+        HexFormat escaped = HexFormat.of().withPrefix("\\x");
+        String puts = values.entrySet().stream()
+                .map(entry -> "put " + entry.getKey() + " \""
+                        + escaped.formatHex(Base64.getDecoder().decode(entry.getValue())) + "\"\n")
+                .collect(Collectors.joining());
+        run("\n" + puts + "\n\n", "etcdctl", "--endpoints=" + etcdUrl, "--command-timeout=1m", "txn");
     }
 
     @Override

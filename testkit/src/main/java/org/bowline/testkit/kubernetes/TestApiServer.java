@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -143,6 +144,22 @@ public final class TestApiServer implements BeforeAllCallback, AfterEachCallback
         state();
         listeners.add(listener);
         return () -> listeners.remove(listener);
+    }
+
+    /** Returns the objects that the test has created, as etcd stores them. */
+    public Map<String, String> saveObjects() throws IOException {
+        return processes().readKeys(KEPT_KEYS.asMatchPredicate().negate());
+    }
+
+    /**
+     * Replaces the test's objects with saved ones, which keep their uids, and loads the cache again. Unlike after the
+     * restore of an etcd snapshot, the servers keep running and the resource versions increase.
+     */
+    public synchronized void restoreObjects(Map<String, String> saved) throws IOException {
+        disconnect();
+        processes().deleteKeys(KEPT_KEYS.asMatchPredicate().negate());
+        processes().putKeys(saved);
+        state();
     }
 
     /** Kills the API server. The test must {@link #start} it again. */

@@ -17,6 +17,12 @@ public record Choices(RandomGenerator random, DataHistory history) {
         return chosen;
     }
 
+    /** Avoids the last candidate if there are others, because little has changed since the newest snapshot. */
+    public <T> T pickEarlier(List<T> oldestFirst) throws IOException {
+        return pick(
+                oldestFirst.size() > 1 ? oldestFirst.subList(0, oldestFirst.size() - 1) : oldestFirst, String::valueOf);
+    }
+
     public String pick(List<String> names) throws IOException {
         return pick(names, name -> name);
     }

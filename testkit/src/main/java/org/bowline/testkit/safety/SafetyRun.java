@@ -28,7 +28,7 @@ import org.bowline.api.operation.Operation;
 /** Runs one schedule while a client writes rows, and checks the guarantees in {@code docs/data-safety.md}. */
 public final class SafetyRun {
     private static final int MAX_OVERLAP = 20; // ticks between the starts of two actions
-    private static final int ATTEMPTS = 10; // of an action on a disturbed site, which may need time to notice a fault
+    private static final int RETRY_TICKS = 30; // a disturbed site may need time to notice a fault
     private static final Set<Operation.Status> WAITING = Set.of(Operation.Status.PENDING, Operation.Status.PAUSED);
 
     private final SafetyTarget target;
@@ -117,14 +117,16 @@ public final class SafetyRun {
     }
 
     private void attempt(Action action, RandomGenerator choices) {
-        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+        long start = System.nanoTime();
+        while (true) {
             try {
                 target.perform(action, choices, history);
                 return;
             } catch (IOException e) {
-                if (attempt == ATTEMPTS) {
+                if (System.nanoTime() - start > tick.toNanos() * RETRY_TICKS) {
                     history.log("  refused: " + e.getMessage());
                     refused++;
+                    return;
                 }
                 pause(2);
             }
