@@ -48,6 +48,7 @@ public final class ApplicationVolumes implements Volumes {
             Refusal.PLAN_CHANGED,
             SnapshotRefusals.NO_COPY,
             SnapshotRefusals.NO_NODE,
+            SnapshotRefusals.REJECTED,
             SnapshotRefusals.FAILED);
 
     private final ClusterReader reader;
@@ -165,7 +166,7 @@ public final class ApplicationVolumes implements Volumes {
     public Optional<String> runningReplacement(String namespace) {
         return jobs.running(namespace)
                 .map(Run::state)
-                .filter(job -> !job.items().isEmpty())
+                .filter(job -> !job.items().isEmpty() && job.phase() != Job.Phase.STARTING)
                 .map(Job::title);
     }
 
@@ -200,7 +201,7 @@ public final class ApplicationVolumes implements Volumes {
         }
         jobs.tryCancel(jobId(id), "The rollback has ended");
         jobs.awaitIdle(namespace, watcher);
-        return jobs.find(jobId(id)).filter(run -> !run.failed()).isPresent();
+        return jobs.find(jobId(id)).filter(run -> run.state().hasSwitched()).isPresent();
     }
 
     private Job confirmedRestore(String namespace, String snapshot, Map<String, HostId> confirmed) throws IOException {
@@ -226,7 +227,12 @@ public final class ApplicationVolumes implements Volumes {
 
     private Replacements.Prepared prepareRestore(String namespace, String snapshot, Predicate<Source> volumes)
             throws IOException {
-        return replacements.prepareUnchecked(new Replacement(Job.Type.RESTORE, namespace, volumes, snapshot, ""));
+        VolumeIndex recorded = reader.recorded();
+        Predicate<Source> current = volume -> recorded.find(volume.volume())
+                .filter(VolumeIndex.Volume::isCurrent)
+                .isPresent();
+        return replacements.prepareUnchecked(
+                new Replacement(Job.Type.RESTORE, namespace, volumes.and(current), snapshot, ""));
     }
 
     private static String jobId(String callerId) {

@@ -143,13 +143,13 @@ class SnapshotsLongIT extends ApplicationScenario {
 
     @Test
     @Order(6)
-    void aFullDiskFailsAMoveAndThePodReturnsToItsVolume() throws Exception {
+    void aMoveToAFullDiskIsRefusedAndThePodKeepsItsVolume() throws Exception {
         String path = site.volumePath(FILES);
         Agent target = otherThan(site.volumeHost(FILES));
         String staging = "/var/lib/bowline-volumes/staging";
         site.on(target, "mkdir -p %1$s; mount -t tmpfs -o size=50m small %1$s".formatted(staging));
         assertThat(shell(REFUSED, "volume:move files -y --node " + target.name()))
-                .contains("disk is full");
+                .contains("more disk space");
         site.on(target, "umount " + staging);
         awaitWriting();
         assertThat(site.volumePath(FILES)).isEqualTo(path);

@@ -16,11 +16,13 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.StepAttempt;
@@ -139,6 +141,20 @@ record ClaimSwitch(
             throw failure(from, "was bound to another volume");
         }
         return release(binding.claim());
+    }
+
+    /** Describes what keeps the old claim from being deleted. Does not block. */
+    List<String> blockers() {
+        Source volume = item.to();
+        Stream<String> pods = Pods.mounting(cache.pods().in(volume.namespace()), Set.of(volume.claim())).stream()
+                .filter(Pod::isMarkedForDeletion)
+                .map(pod -> "the pod %s is still terminating on %s"
+                        .formatted(pod.getMetadata().getName(), pod.getSpec().getNodeName()));
+        Stream<String> finalizers = cache.claims().get(volume.namespace(), volume.claimName()).stream()
+                .flatMap(claim -> claim.getFinalizers().stream())
+                .filter(name -> !name.equals(PROTECTION) && !name.equals(FINALIZER))
+                .map(name -> "the claim " + volume.claim() + " has the finalizer " + name);
+        return Stream.concat(pods, finalizers).toList();
     }
 
     private static boolean isDeletedByUser(PersistentVolumeClaim claim) {

@@ -2,6 +2,7 @@ package org.bowline.volumes.control;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,12 @@ public record ClusterVolumes(
 
     ClusterVolumes with(SnapshotIndex newer) {
         return new ClusterVolumes(nodes, leaving, names, volumes, newer, copies, policy);
+    }
+
+    ClusterVolumes withLeaving(Set<HostId> hosts) {
+        Set<HostId> all = new HashSet<>(leaving);
+        all.addAll(hosts);
+        return new ClusterVolumes(nodes, all, names, volumes, snapshots, copies, policy);
     }
 
     boolean servesApi(HostId host) {

@@ -40,6 +40,8 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
             holders.put(recovered, holders(recovered, false));
             essential.add(recovered);
         }
+        // The controller leaves these alone while their job is running.
+        cluster.snapshots().precopies().forEach(precopy -> holders.put(precopy, Set.of()));
         for (HostId host : evict) {
             evictOldest(host, holders, essential);
         }

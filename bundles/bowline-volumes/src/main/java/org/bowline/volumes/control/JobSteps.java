@@ -36,6 +36,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = JobSteps.class)
 public final class JobSteps implements StepAction<Job> {
     private static final Set<Phase> BEFORE_SWITCH = Set.of(Phase.COPYING, Phase.STOPPING, Phase.FINALISING);
+    private static final int MAX_REJECTIONS = 20; // attempts, which take about 3 minutes
     private static final Duration COPY_WAIT = Duration.ofMinutes(10); // the copies then continue in the background
 
     private final KubernetesAccess kubernetes;
@@ -81,9 +82,10 @@ public final class JobSteps implements StepAction<Job> {
         return switch (job.phase()) {
             case SNAPSHOTTING -> takeSnapshot(job, attempt);
             case COPYING -> job.type() == Job.Type.MOVE ? copyForMove(run, attempt) : copyForRestore(run, attempt);
-            case STOPPING -> stopPods(job, attempt);
+            case STOPPING -> stopPods(run, attempt);
             case FINALISING -> finalise(run, attempt);
-            case SWITCHING -> switchVolumes(job, attempt);
+            case SWITCHING -> switchVolumes(run, attempt);
+            case STARTING -> awaitPods(run, attempt);
             case REVERTING -> revert(run, attempt);
         };
     }
@@ -105,12 +107,12 @@ public final class JobSteps implements StepAction<Job> {
     private Outcome<Job> copyForMove(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
         String name = run.id() + "-first";
-        snapshotter.take(job.oldVolumes(), name, Trigger.TRANSFER, attempt::check);
+        snapshotter.take(job.oldVolumes(), name, Trigger.PRECOPY, attempt::check);
         for (Job.Item item : job.items()) {
             tasks.restore(
                     item.to().host(), run.id(), named(Objects.requireNonNull(item.from()), name), null, attempt::check);
         }
-        return Outcome.next(job.in(Phase.STOPPING));
+        return beginStopping(job);
     }
 
     private Outcome<Job> copyForRestore(Run<Job> run, StepAttempt attempt) throws IOException {
@@ -123,13 +125,22 @@ public final class JobSteps implements StepAction<Job> {
                 return Outcome.failed("The volume's host has returned, so its data stays in use");
             }
         }
-        return Outcome.next(run.state().in(Phase.STOPPING));
+        return beginStopping(run.state());
     }
 
-    private Outcome<Job> stopPods(Job job, StepAttempt attempt) throws IOException {
+    /** Repeats the plan's check, because copying can take hours. */
+    private Outcome<Job> beginStopping(Job job) throws IOException {
+        new AdmissionCheck(kubernetes.api(), job.namespace())
+                .check(job.items(), ClaimUsers.read(kubernetes.api(), job.namespace()));
+        return Outcome.next(job.in(Phase.STOPPING));
+    }
+
+    private Outcome<Job> stopPods(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
         List<Job.Item> items = new ArrayList<>(job.items());
         try {
-            attempt.await(() -> haveStopped(items, attempt));
+            StepWait.untilNone(
+                    run, attempt, () -> haveStopped(items, attempt) ? List.of() : describeWait(items, attempt));
         } catch (RefusedException e) {
             if (!SnapshotRefusals.isFinal(e)) {
                 throw e;
@@ -166,7 +177,14 @@ public final class JobSteps implements StepAction<Job> {
             for (Source volume : job.oldVolumes()) {
                 // An etcd restore may have brought the pods back, and a pod that was deleted by force may still be
                 // running.
-                attempt.await(() -> haveStopped(new ArrayList<>(job.items()), attempt) && hosts.seal(volume));
+                List<String> mounted = List.of(volume.claim() + " is still mounted on "
+                        + reader.cached().name(volume.host()));
+                StepWait.untilNone(
+                        run,
+                        attempt,
+                        () -> haveStopped(new ArrayList<>(job.items()), attempt) && hosts.seal(volume)
+                                ? List.of()
+                                : mounted);
             }
             snapshotter.take(job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
             createVolumes(run, attempt);
@@ -182,9 +200,53 @@ public final class JobSteps implements StepAction<Job> {
         return Outcome.next(job.in(Phase.SWITCHING)).along(binder.switchTo(job));
     }
 
-    private Outcome<Job> switchVolumes(Job job, StepAttempt attempt) throws IOException {
+    private Outcome<Job> switchVolumes(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
         catalog.setFailure(job.namespace(), "");
-        return Outcome.finished(job).withFailure(String.join(". ", bind(job, attempt)));
+        Set<String> failures = bind(run, job.items(), attempt);
+        // A reattached volume may itself be waiting for a restore, which cannot start during this job.
+        return failures.isEmpty() && job.type() != Job.Type.REBIND
+                ? Outcome.next(job.in(Phase.STARTING))
+                : Outcome.finished(job).withFailure(String.join(". ", failures));
+    }
+
+    private Outcome<Job> awaitPods(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
+        StepWait.untilNone(run, attempt, () -> isMisbound(job) ? List.of() : notReady(job));
+        return isMisbound(job) ? Outcome.next(job.in(Phase.SWITCHING)) : Outcome.finished(job);
+    }
+
+    /** Returns whether an etcd restore has undone the switch. */
+    private boolean isMisbound(Job job) throws IOException {
+        for (Job.Item item : job.items()) {
+            if (item.manifest() != null
+                    && binder.read(item.to().claim())
+                            .filter(binding -> binding.outdatedVolume().isPresent())
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Fails if a new volume has been lost, so that it can be restored at once. */
+    private List<String> notReady(Job job) throws IOException {
+        ClusterVolumes cluster = reader.cached();
+        for (Job.Item item : job.items()) {
+            if (cluster.isGone(item.to().host()) || cluster.snapshots().newestIs(item.to(), Trigger.BACKUP)) {
+                throw new RefusedException(
+                        SnapshotRefusals.FAILED,
+                        "The new volume of %s on %s has become unavailable"
+                                .formatted(
+                                        item.to().claim(),
+                                        cluster.name(item.to().host())));
+            }
+        }
+        List<String> cached =
+                new ClaimUsers(reader.freshState().pods().in(job.namespace()), List.of()).notReady(job.claims());
+        return cached.isEmpty()
+                ? ClaimUsers.read(kubernetes.api(), job.namespace()).notReady(job.claims())
+                : cached;
     }
 
     private Outcome<Job> revert(Run<Job> run, StepAttempt attempt) throws IOException {
@@ -195,32 +257,64 @@ public final class JobSteps implements StepAction<Job> {
                 .forEach(edit::remove));
         List<Job.Item> existing =
                 run.state().items().stream().filter(item -> item.from() != null).toList();
-        Set<String> failures = bind(run.state().with(existing), attempt);
+        Set<String> failures = bind(run, existing, attempt);
         failures.remove(run.progress().failure());
         return Outcome.finished(run.state()).withFailure(String.join(". ", failures));
     }
 
     /** Binds every claim that can be bound, so that none stays blocked. Returns the failures of the others. */
-    private Set<String> bind(Job job, StepAttempt attempt) throws IOException {
-        List<Job.Item> pending = new ArrayList<>(job.items());
+    private Set<String> bind(Run<Job> run, List<Job.Item> items, StepAttempt attempt) throws IOException {
+        List<Job.Item> pending = new ArrayList<>(items);
         Set<String> failures = new TreeSet<>();
-        attempt.await(() -> {
+        List<IOException> rejections = new ArrayList<>();
+        StepWait.untilNone(run, attempt, () -> {
             for (Job.Item item : List.copyOf(pending)) {
                 try {
                     if (claim(item, attempt).bind()) {
                         pending.remove(item);
                     }
-                } catch (RefusedException e) {
-                    if (!SnapshotRefusals.isFinal(e)) {
-                        throw e;
-                    }
-                    failures.add(e.detail());
+                } catch (IOException e) {
                     pending.remove(item);
+                    if (SnapshotRefusals.isFinal(e)) {
+                        failures.add(SnapshotRefusals.detail(e));
+                    } else if (!AdmissionCheck.isRejection(e)) {
+                        throw e;
+                    } else if (mayGiveUp(run, item)) {
+                        failures.add(
+                                "The claim %s cannot be bound: %s. Its data is kept, and goes to the next claim with that name"
+                                        .formatted(item.to().claim(), e.getMessage()));
+                    } else {
+                        rejections.add(e);
+                    }
                 }
             }
-            return pending.isEmpty();
+            return describeWait(pending, attempt);
         });
+        if (!rejections.isEmpty()) {
+            throw rejections.get(0);
+        }
         return failures;
+    }
+
+    /** A quota rejects a new claim for a moment, until it no longer counts the old one. */
+    private boolean mayGiveUp(Run<Job> run, Job.Item item) throws IOException {
+        return run.progress().attempts() - run.progress().waits() >= MAX_REJECTIONS
+                && ClaimBinder.readClaim(kubernetes.api(), item.to().claim())
+                        .filter(ClaimSwitch::isBlocked)
+                        .isEmpty();
+    }
+
+    private List<String> describeWait(List<Job.Item> items, StepAttempt attempt) throws IOException {
+        List<String> reasons = new ArrayList<>();
+        for (Job.Item item : items) {
+            reasons.addAll(claim(item, attempt).blockers());
+        }
+        return reasons.isEmpty()
+                ? items.stream()
+                        .map(item -> "Kubernetes has not yet released or bound the claim "
+                                + item.to().claim())
+                        .toList()
+                : reasons;
     }
 
     private ClaimSwitch claim(Job.Item item, StepAttempt attempt) throws IOException {

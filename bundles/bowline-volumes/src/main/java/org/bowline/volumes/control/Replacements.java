@@ -1,45 +1,68 @@
 package org.bowline.volumes.control;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.base.operation.Progress;
 import org.bowline.base.operation.Run;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Plans and starts restores and moves. Thread-safe. Calls block on the API server and on the group's commit. */
+/**
+ * Plans and starts restores, moves and resets. Thread-safe. Calls block on the API server, on other hosts and on the
+ * group's commit.
+ */
 @Component(service = Replacements.class)
 public final class Replacements {
     /** An automatic job that has failed is not repeated sooner, because each attempt can stop the pods. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
+    private static final long DEFAULT_CAPACITY = 1L << 30; // bytes
+
     private final KubernetesAccess kubernetes;
     private final ClusterReader reader;
     private final Jobs jobs;
+    private final NodeTasks tasks;
 
     /** A job that has not been started, and its description. */
     public record Prepared(Job job, Plan plan) {}
 
     @Activate
-    public Replacements(@Reference KubernetesAccess kubernetes, @Reference ClusterReader reader, @Reference Jobs jobs) {
+    public Replacements(
+            @Reference KubernetesAccess kubernetes,
+            @Reference ClusterReader reader,
+            @Reference Jobs jobs,
+            @Reference NodeTasks tasks) {
         this.kubernetes = kubernetes;
         this.reader = reader;
         this.jobs = jobs;
+        this.tasks = tasks;
     }
 
     /**
@@ -60,14 +83,96 @@ public final class Replacements {
     /** Like {@link #prepare}, for an application's own operation, which also applies the version of the data. */
     public Prepared prepareUnchecked(Replacement request) throws IOException {
         jobs.requireIdle(request.namespace());
-        VolumePlanner.Decision decision = VolumePlanner.plan(
-                request, reader.live(), reader.freshState().pods().in(request.namespace()), Instant.now());
+        ClusterVolumes cluster = reader.live();
+        ClaimUsers users = ClaimUsers.read(kubernetes.api(), request.namespace());
+        VolumePlanner.Decision decision =
+                VolumePlanner.plan(request, cluster, users, nodeChoice(cluster), Instant.now());
+        List<Job.Item> items = items(request, decision, cluster, users);
+        return new Prepared(Job.replace(request.type(), request.namespace(), items), decision.plan());
+    }
+
+    /**
+     * Checks that the selected current volumes of some hosts can all be moved to the other nodes.
+     *
+     * @throws RefusedException like {@link #prepare}, but not because another job is running
+     */
+    void checkEvacuation(Set<HostId> hosts, Predicate<Source> volumes) throws IOException {
+        ClusterVolumes cluster = reader.live().withLeaving(hosts);
+        Predicate<Source> selected = volumes.and(volume -> hosts.contains(volume.host()));
+        NodeChoice nodes = nodeChoice(cluster);
+        for (String namespace : cluster.volumes().namespaces()) {
+            if (cluster.volumes().in(namespace).stream()
+                    .filter(Volume::isCurrent)
+                    .map(Volume::source)
+                    .anyMatch(selected)) {
+                Replacement move = new Replacement(Job.Type.MOVE, namespace, selected, "", "");
+                ClaimUsers users = ClaimUsers.read(kubernetes.api(), namespace);
+                VolumePlanner.Decision decision = VolumePlanner.plan(move, cluster, users, nodes, Instant.now());
+                if (jobs.running(namespace).isEmpty()) {
+                    items(move, decision, cluster, users);
+                }
+            }
+        }
+    }
+
+    /** Reads from the API server, because a node may just have been cordoned, and the cache omits what pods require. */
+    private NodeChoice nodeChoice(ClusterVolumes cluster) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        List<HasMetadata> objects =
+                new ArrayList<>(reader.freshState().namespaces().all());
+        ApiCalls.forEach(api.nodes(), objects::add);
+        Scheduling scheduling = new Scheduling(ClusterState.of(objects));
+        ApiCalls.forEach(api.pods().inAnyNamespace(), scheduling::add);
+        return new NodeChoice(cluster, scheduling, tasks::space);
+    }
+
+    /** Refuses unless each claim can be deleted and created again. */
+    private List<Job.Item> items(
+            Replacement request, VolumePlanner.Decision decision, ClusterVolumes cluster, ClaimUsers users)
+            throws IOException {
+        KubernetesClient api = kubernetes.api();
         List<Job.Item> items = new ArrayList<>();
         for (VolumePlanner.Transfer transfer : decision.transfers()) {
-            items.add(ClaimSwitch.prepare(
-                    kubernetes.api(), transfer.from(), transfer.from().claim(), transfer.to(), transfer.snapshot()));
+            Job.Item item =
+                    ClaimSwitch.prepare(api, transfer.from(), transfer.claim(), transfer.to(), transfer.snapshot());
+            items.add(request.newClaim().isEmpty() ? item : withNewClaim(item, cluster));
         }
-        return new Prepared(Job.replace(request.type(), request.namespace(), items), decision.plan());
+        new AdmissionCheck(api, request.namespace()).check(items, users);
+        return items;
+    }
+
+    /** The new claim has none of the original's labels, so that no application takes it for its own. */
+    private Job.Item withNewClaim(Job.Item item, ClusterVolumes cluster) throws IOException {
+        KubernetesClient api = kubernetes.api();
+        Source to = item.to();
+        if (ApiCalls.get(() -> api.namespaces().withName(to.namespace()).get() == null)) {
+            throw new RefusedException(
+                    SnapshotRefusals.INVALID_CLAIM, "The namespace " + to.namespace() + " does not exist");
+        }
+        if (ClaimBinder.readClaim(api, to.claim()).isPresent()) {
+            throw new RefusedException(SnapshotRefusals.INVALID_CLAIM, "The claim " + to.claim() + " already exists");
+        }
+        Snapshot snapshot =
+                cluster.snapshots().find(one -> one.number() == item.snapshot()).get(0);
+        long capacity = cluster.volumes()
+                .find(snapshot.source().volume())
+                .map(Volume::capacity)
+                .filter(bytes -> bytes > 0)
+                .orElse(Math.max(DEFAULT_CAPACITY, snapshot.contents().bytes()));
+        PersistentVolumeClaim claim = new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(to.namespace())
+                .withName(to.claimName())
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withStorageClassName(PersistentVolumes.STORAGE_CLASS)
+                .withNewResources()
+                .addToRequests("storage", new Quantity(Long.toString(capacity)))
+                .endResources()
+                .endSpec()
+                .build();
+        return new Job.Item(null, to, item.snapshot(), ClaimSwitch.manifest(api, claim));
     }
 
     /**
@@ -86,7 +191,7 @@ public final class Replacements {
         Optional<Run<Job>> last = jobs.history(namespace).stream()
                 .filter(run -> run.state().type() == type)
                 .findFirst();
-        if (last.isPresent() && last.get().failed()) {
+        if (last.isPresent() && last.get().failed() && !last.get().state().hasSwitched()) {
             Progress progress = last.get().progress();
             if (Duration.between(progress.changed(), Instant.now()).abs().compareTo(RETRY_DELAY) < 0) {
                 throw new RefusedException(SnapshotRefusals.FAILED, progress.failure());

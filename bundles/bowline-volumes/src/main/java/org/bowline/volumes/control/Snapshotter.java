@@ -85,12 +85,16 @@ public final class Snapshotter {
         }
         List<String> names = volumes.stream().map(Source::volume).toList();
         // The pods of a released volume's claim already use another volume.
-        List<NodeTasks.ContainerHook> hooks =
-                !reader.hasCluster() || trigger == Trigger.RELEASED || trigger == Trigger.RECOVERED
-                        ? List.of()
-                        : Pods.readHooks(kubernetes, volumes);
-        NodeTasks.Take request =
-                new NodeTasks.Take(names, hooks, cluster.policy().maxPause());
+        List<NodeTasks.ContainerHook> hooks = !reader.hasCluster()
+                        || trigger == Trigger.RELEASED
+                        || trigger == Trigger.RECOVERED
+                        || trigger == Trigger.PRECOPY
+                ? List.of()
+                : Pods.readHooks(kubernetes, volumes);
+        NodeTasks.Take request = new NodeTasks.Take(
+                names,
+                hooks,
+                trigger == Trigger.PRECOPY ? Duration.ZERO : cluster.policy().maxPause());
         Map<String, Snapshot.Contents> taken = tasks.take(host, name + names, request, watcher);
 
         Map<Source, Snapshot.Contents> checked = new HashMap<>();
@@ -114,7 +118,7 @@ public final class Snapshotter {
             throw new RefusedException(
                     SnapshotRefusals.FAILED, host + " returned an invalid snapshot. Check its clock");
         }
-        boolean ofAnotherClaim = cluster.snapshots().all().stream()
+        boolean ofAnotherClaim = cluster.snapshots().stored().stream()
                 .anyMatch(other -> other.root().equals(contents.root())
                         && !other.source().claim().equals(volume.claim()));
         boolean alreadyReadable =
@@ -130,7 +134,9 @@ public final class Snapshotter {
     void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
         ClusterVolumes cluster = read();
         // A host must not fill other disks with volumes that it has invented.
-        int copies = trigger == Trigger.RECOVERED ? 0 : cluster.policy().copies();
+        int copies = trigger == Trigger.RECOVERED || trigger == Trigger.PRECOPY
+                ? 0
+                : cluster.policy().copies();
         catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
             if (catalog.index().named(volume, name).isEmpty()) {
                 List<HostId> holders = new ArrayList<>(

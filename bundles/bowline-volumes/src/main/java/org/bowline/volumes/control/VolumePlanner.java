@@ -2,14 +2,14 @@ package org.bowline.volumes.control;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
@@ -17,58 +17,89 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
-import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.volumes.control.NodeChoice.Candidate;
+import org.bowline.volumes.control.NodeChoice.Demand;
+import org.bowline.volumes.control.VolumeIndex.Fault;
+import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.StoredVolume;
+import org.jspecify.annotations.Nullable;
 
-/** Plans a restore or a move. {@link #plan} is a pure function. */
+/** Plans a restore, a move or a reset. {@link #plan} changes nothing but its {@link NodeChoice}. */
 final class VolumePlanner {
+    private static final int MAX_LISTED_NODES = 5;
+
     private final Replacement request;
     private final ClusterVolumes cluster;
-    private final Collection<Pod> pods;
-    private final Instant now;
-    private final List<Source> bound;
+    private final ClaimUsers users;
+    private final NodeChoice nodes;
+    private final Map<String, Volume> current = new TreeMap<>(); // by claim
+    private final Map<String, Source> known = new TreeMap<>(); // also the claims that have only the named snapshot
     private final List<Transfer> transfers = new ArrayList<>();
     private final Plan.Builder plan;
+    private final RestoreWarnings warnings;
 
-    /** @param snapshot the number of the snapshot to restore; 0 for a move */
-    record Transfer(Source from, HostId to, long snapshot) {}
+    /**
+     * @param from null if the claim has no volume
+     * @param snapshot the number of the snapshot to restore; 0 for a move or a reset
+     */
+    record Transfer(String claim, @Nullable Source from, HostId to, long snapshot) {
+        Transfer(Source from, HostId to, long snapshot) {
+            this(from.claim(), from, to, snapshot);
+        }
+    }
 
     /** What is done, and its description for the user. */
     record Decision(List<Transfer> transfers, Plan plan) {}
 
-    private VolumePlanner(Replacement request, ClusterVolumes cluster, Collection<Pod> pods, Instant now) {
+    private VolumePlanner(
+            Replacement request, ClusterVolumes cluster, ClaimUsers users, NodeChoice nodes, Instant now) {
         this.request = request;
         this.cluster = cluster;
-        this.pods = pods;
-        this.now = now;
-        bound = cluster.volumes().bound(request.namespace());
-        plan = Plan.titled(
-                (request.type() == Job.Type.MOVE ? "Move" : "Restore") + " volumes of " + request.namespace());
+        this.users = users;
+        this.nodes = nodes;
+        cluster.volumes().in(request.namespace()).stream()
+                .filter(Volume::isCurrent)
+                .forEach(volume -> current.put(volume.source().claim(), volume));
+        current.forEach((claim, volume) -> known.put(claim, volume.source()));
+        cluster.snapshots().inNamespace(request.namespace()).stream()
+                .filter(snapshot ->
+                        request.type() == Job.Type.RESTORE && snapshot.name().equals(request.snapshot()))
+                .forEach(snapshot -> known.putIfAbsent(snapshot.source().claim(), snapshot.source()));
+        String verb = switch (request.type()) {
+            case MOVE -> "Move";
+            case RESET -> "Reset";
+            case RESTORE -> "Restore";
+            default -> throw new IllegalArgumentException("a job of type " + request.type() + " has no plan");
+        };
+        plan = Plan.titled(verb + " volumes of " + request.namespace());
+        warnings = new RestoreWarnings(cluster, now, plan);
     }
 
-    /**
-     * @param pods the pods of the request's namespace
-     * @throws RefusedException {@code NOT_FOUND}, {@link SnapshotRefusals#AGENT_DOWN}, {@link SnapshotRefusals#NO_COPY}
-     *     or {@link SnapshotRefusals#NO_NODE}
-     */
-    static Decision plan(Replacement request, ClusterVolumes cluster, Collection<Pod> pods, Instant now)
+    /** @throws RefusedException {@code NOT_FOUND}, or one of the {@link SnapshotRefusals} */
+    static Decision plan(Replacement request, ClusterVolumes cluster, ClaimUsers users, NodeChoice nodes, Instant now)
             throws RefusedException {
-        return new VolumePlanner(request, cluster, pods, now).decide();
+        return new VolumePlanner(request, cluster, users, nodes, now).decide();
     }
 
     private Decision decide() throws RefusedException {
-        List<List<Source>> groups =
-                select().stream().map(this::mountedWith).distinct().toList();
-        for (List<Source> volumes : groups) {
-            if (request.type() == Job.Type.MOVE) {
+        List<Source> selected = select();
+        if (request.type() == Job.Type.MOVE) {
+            for (List<Source> volumes : groups(selected)) {
                 move(volumes);
-            } else {
+            }
+        } else if (request.type() == Job.Type.RESET) {
+            reset(single(selected));
+        } else if (request.newClaim().isEmpty()) {
+            for (List<Source> volumes : groups(request.snapshot().isEmpty() ? lost(selected) : selected)) {
                 restore(volumes);
             }
+        } else {
+            restoreBeside(single(selected));
         }
         describePods();
         plan.stays("The current volumes are kept on their hosts until you delete them");
@@ -76,43 +107,81 @@ final class VolumePlanner {
     }
 
     private List<Source> select() throws RefusedException {
-        List<Source> selected = bound.stream().filter(request.volumes()).toList();
-        if (selected.isEmpty()) {
-            throw new RefusedException(
-                    Refusal.NOT_FOUND,
-                    "No such claim has a volume; see volume:list. If the application was uninstalled, install it first");
-        }
-        if (request.snapshot().isEmpty()) { // after the loss of a host, the healthy volumes must not be reverted
-            List<Source> unavailable =
-                    selected.stream().filter(this::isUnavailable).toList();
-            return unavailable.isEmpty() ? selected : unavailable;
-        }
-        List<Source> inSnapshot = selected.stream()
-                .filter(volume -> find(volume, request.snapshot()).isPresent())
+        List<Source> selected = known.values().stream()
+                .filter(request.volumes())
+                .filter(volume -> request.snapshot().isEmpty()
+                        || find(volume, request.snapshot()).isPresent())
                 .toList();
-        if (inSnapshot.isEmpty()) {
+        if (selected.isEmpty()) {
             String name = DisplayName.sanitise(request.snapshot(), 60);
             throw new RefusedException(
-                    Refusal.NOT_FOUND, "These volumes have no snapshot named " + name + "; see volume:snapshots");
+                    Refusal.NOT_FOUND,
+                    request.snapshot().isEmpty()
+                            ? "No such claim has a volume; see volume:list. To restore a deleted volume, name its snapshot"
+                            : "These volumes have no snapshot named " + name + "; see volume:snapshots");
         }
-        return inSnapshot;
+        return selected;
     }
 
-    private boolean isUnavailable(Source volume) {
-        return cluster.isGone(volume.host()) || !cluster.copies().isReachable(volume.host());
+    private static Source single(List<Source> selected) throws RefusedException {
+        if (selected.size() > 1) {
+            throw new RefusedException(
+                    SnapshotRefusals.INVALID_CLAIM, "This applies to only one of " + describe(selected));
+        }
+        return selected.get(0);
     }
 
-    /** Adds the other volumes of the same pods, which must stay consistent and on one node. */
-    private List<Source> mountedWith(Source volume) {
-        Set<String> claims = new HashSet<>(Set.of(volume.claim()));
-        boolean grown = true;
-        while (grown) {
-            grown = false;
-            for (Pod pod : Pods.mounting(pods, claims)) {
-                grown |= claims.addAll(ClaimRefs.mountedBy(pod));
+    /**
+     * Returns the volumes that may be restored without naming a snapshot, so that repeating a command loses nothing.
+     */
+    private List<Source> lost(List<Source> selected) throws RefusedException {
+        List<Source> lost = selected.stream().filter(this::isLost).toList();
+        if (lost.isEmpty()) {
+            for (Source volume : selected) {
+                requireReachable(volume);
             }
+            throw new RefusedException(
+                    SnapshotRefusals.NAME_REQUIRED, "The data of " + describe(selected) + " has not been lost");
         }
-        return bound.stream().filter(other -> claims.contains(other.claim())).toList();
+        List<Source> bound = cluster.volumes().bound(request.namespace());
+        List<Source> wanted = lost.stream() // an unused volume without a copy must not block the others
+                .filter(volume -> bound.contains(volume)
+                        || cluster.snapshots().ofVolume(volume.volume()).stream()
+                                .anyMatch(cluster.copies()::isAvailable))
+                .toList();
+        return wanted.isEmpty() ? lost : wanted;
+    }
+
+    private boolean isLost(Source volume) {
+        return cluster.isGone(volume.host()) || fault(volume) == Fault.MISSING || awaitsBackup(volume);
+    }
+
+    private boolean awaitsBackup(Source volume) {
+        return cluster.snapshots().newestIs(volume, Snapshot.Trigger.BACKUP);
+    }
+
+    private Fault fault(Source volume) {
+        Volume found = current.get(volume.claim());
+        return found == null ? Fault.MISSING : found.fault();
+    }
+
+    private void requireReachable(Source volume) throws RefusedException {
+        if (!cluster.copies().isReachable(volume.host())) {
+            throw new RefusedException(
+                    cluster.isGone(volume.host()) ? SnapshotRefusals.NO_COPY : SnapshotRefusals.AGENT_DOWN,
+                    cluster.name(volume.host()) + ", which has " + volume.claim() + ", is unreachable");
+        }
+    }
+
+    private List<List<Source>> groups(List<Source> volumes) {
+        return volumes.stream().map(this::mountedWith).distinct().toList();
+    }
+
+    private List<Source> mountedWith(Source volume) {
+        Set<String> claims = users.mountedWith(volume.claim());
+        return known.values().stream()
+                .filter(other -> claims.contains(other.claim()))
+                .toList();
     }
 
     /** A snapshot of a claim's earlier volume is restored only if the user names it. */
@@ -125,140 +194,196 @@ final class VolumePlanner {
                 .findFirst();
     }
 
-    private Optional<Snapshot> findAvailable(Source volume, String name) {
-        return find(volume, name).filter(cluster.copies()::isAvailable);
+    private Snapshot available(Source volume, String name) throws RefusedException {
+        return find(volume, name)
+                .filter(cluster.copies()::isAvailable)
+                .orElseThrow(() -> new RefusedException(
+                        SnapshotRefusals.NO_COPY,
+                        "No reachable host has the snapshot " + name + " of " + volume.claim()));
+    }
+
+    /** Returns the requested name, or that of the newest snapshot that is available for all of the volumes. */
+    private String snapshotName(List<Source> volumes) throws RefusedException {
+        if (!request.snapshot().isEmpty()) {
+            return request.snapshot();
+        }
+        for (Snapshot candidate : cluster.snapshots().ofVolume(volumes.get(0).volume())) {
+            if (volumes.stream()
+                    .allMatch(volume -> find(volume, candidate.name())
+                            .filter(cluster.copies()::isAvailable)
+                            .isPresent())) {
+                return candidate.name();
+            }
+        }
+        throw new RefusedException(
+                SnapshotRefusals.NO_COPY, "No reachable host has a snapshot of " + describe(volumes));
     }
 
     private void move(List<Source> volumes) throws RefusedException {
-        HostId from = volumes.get(0).host();
-        if (!cluster.copies().isReachable(from)) {
-            throw new RefusedException(
-                    cluster.isGone(from) ? SnapshotRefusals.NO_COPY : SnapshotRefusals.AGENT_DOWN,
-                    cluster.name(from) + " is unreachable, so its volumes cannot be moved");
-        }
-        HostId to = target(volumes.get(0));
-        String what = "moves from " + cluster.name(from) + " to " + cluster.name(to);
         for (Source volume : volumes) {
+            requireReachable(volume);
+            if (fault(volume) == Fault.MISBOUND || awaitsBackup(volume)) {
+                throw new RefusedException(SnapshotRefusals.BUSY, volume.claim() + " is about to get its data back");
+            }
+            if (fault(volume) != Fault.NONE) {
+                throw new RefusedException(
+                        SnapshotRefusals.NO_COPY,
+                        cluster.name(volume.host()) + " no longer has the current data of " + volume.claim());
+            }
+        }
+        HostId to = target(
+                demand(volumes), node -> !volumes.stream().map(Source::host).allMatch(node.host()::equals));
+        for (Source volume : volumes) {
+            String what = "moves from " + cluster.name(volume.host()) + " to " + cluster.name(to);
             add(new Transfer(volume, to, 0), what, "no data is lost");
         }
     }
 
-    private void restore(List<Source> volumes) throws RefusedException {
-        String name = request.snapshot().isEmpty() ? newestAvailable(volumes) : request.snapshot();
-        HostId from = volumes.get(0).host();
-        HostId to = target(volumes.get(0));
-        String what = "is restored on " + cluster.name(to) + " from the snapshot " + name;
+    /** The pod's other volumes are reset only if they are lost, because the pod could not start otherwise. */
+    private void reset(Source selected) throws RefusedException {
+        List<Source> volumes = mountedWith(selected).stream()
+                .filter(volume -> volume.equals(selected) || isLost(volume))
+                .toList();
+        List<Source> kept = mountedWith(selected).stream()
+                .filter(volume -> !volumes.contains(volume))
+                .toList();
+        HostId to = target(demand(volumes), beside(kept));
         for (Source volume : volumes) {
-            if (find(volume, name).isEmpty() && to.equals(volume.host())) {
-                plan.stays(volume.claim() + " is not in the snapshot, and keeps its current data");
-                continue;
-            }
-            Snapshot snapshot = findAvailable(volume, name)
-                    .orElseThrow(() -> new RefusedException(
-                            SnapshotRefusals.NO_COPY,
-                            "No reachable host has the snapshot " + name + " of " + volume.claim()));
-            add(
-                    new Transfer(volume, to, snapshot.number()),
-                    what,
-                    CommandOutput.size(snapshot.contents().bytes()));
-            Instant time = snapshot.time().truncatedTo(ChronoUnit.SECONDS);
-            plan.warning("The volume %s loses the changes since %s (%s ago)"
-                    .formatted(volume.claim(), time, Snapshot.describeAge(time, now)));
-            warnAboutRecovered(snapshot);
+            add(new Transfer(volume, to, 0), "gets a new, empty volume on " + cluster.name(to), "");
+            plan.warning("The volume " + volume.claim() + " loses all of its data");
         }
-        if (!cluster.copies().isReachable(from)) {
-            // A change, so that the host's return invalidates a confirmation.
-            plan.change("", "If " + cluster.name(from) + " returns, its newer data is offered as a snapshot");
-        }
+        describeReturn(selected);
     }
 
-    private void warnAboutRecovered(Snapshot chosen) {
-        String claim = chosen.source().claim();
-        if (chosen.isRecovered()) {
-            String holders = chosen.holders().keySet().stream()
-                    .map(cluster::name)
-                    .sorted()
-                    .collect(Collectors.joining(", "));
-            plan.warning("The snapshot of %s was recovered, so its origin is not verified. It is stored on %s"
-                    .formatted(claim, holders));
-        } else if (request.snapshot().isEmpty()) {
-            Optional<Snapshot> newer = cluster.snapshots().ofClaim(claim).stream()
-                    .filter(other -> other.isRecovered() && other.time().isAfter(chosen.time()))
-                    .max(Comparator.comparing(Snapshot::time));
-            newer.ifPresent(other -> plan.warning(
-                    "The snapshot %s of %s is newer. To restore it, select it by name".formatted(other.name(), claim)));
+    private void restore(List<Source> group) throws RefusedException {
+        String name = snapshotName(group);
+        List<Source> kept = group.stream()
+                .filter(volume -> find(volume, name).isEmpty() && !isLost(volume))
+                .toList();
+        Map<Source, Snapshot> restored = new LinkedHashMap<>();
+        for (Source volume : group) {
+            if (kept.contains(volume)) {
+                plan.stays(volume.claim() + " is not in the snapshot, and keeps its current data");
+            } else {
+                restored.put(volume, available(volume, name));
+            }
+        }
+        HostId to = target(demand(List.copyOf(restored.keySet())), beside(kept));
+        restored.forEach((source, snapshot) -> {
+            Volume volume = current.get(source.claim());
+            add(
+                    new Transfer(source.claim(), volume == null ? null : source, to, snapshot.number()),
+                    "is restored on " + cluster.name(to) + " from the snapshot " + name,
+                    CommandOutput.size(snapshot.contents().bytes()));
+            if (volume != null) {
+                warnings.describeLoss(volume, snapshot);
+            }
+            if (volume == null || !volume.isBound()) {
+                plan.stays("The next claim named " + source.claim() + " gets the restored data");
+            }
+            warnings.describeRecovered(snapshot, !request.snapshot().isEmpty());
+        });
+        describeReturn(group.get(0));
+    }
+
+    private void restoreBeside(Source original) throws RefusedException {
+        String claim = request.namespace() + "/" + request.newClaim();
+        if (!StoredVolume.isClaim(claim)) {
+            throw new RefusedException(
+                    SnapshotRefusals.INVALID_CLAIM,
+                    "A claim's name consists of lower-case letters, digits, hyphens and dots");
+        }
+        if (current.containsKey(claim)) {
+            throw new RefusedException(SnapshotRefusals.INVALID_CLAIM, claim + " already has a volume");
+        }
+        Snapshot snapshot = available(original, snapshotName(List.of(original)));
+        HostId to = target(new Demand(List.of(original), users.expected(List.of(claim)), true), node -> true);
+        add(
+                new Transfer(claim, null, to, snapshot.number()),
+                "is created on %s from the snapshot %s of %s"
+                        .formatted(cluster.name(to), snapshot.name(), original.claim()),
+                CommandOutput.size(snapshot.contents().bytes()));
+        plan.stays(original.claim() + " and its pods are not changed");
+        warnings.describeRecovered(snapshot, !request.snapshot().isEmpty());
+    }
+
+    /** This is a change, so that the host's return invalidates a confirmation. */
+    private void describeReturn(Source volume) {
+        if (current.containsKey(volume.claim()) && !cluster.copies().isReachable(volume.host())) {
+            plan.change("", "If " + cluster.name(volume.host()) + " returns, its newer data is offered as a snapshot");
         }
     }
 
     private void add(Transfer transfer, String what, String note) {
+        Source from = transfer.from();
         transfers.add(transfer);
-        plan.change(transfer.from().claim(), what, note);
-        plan.basedOn(transfer.from().volume(), transfer.to().value(), Long.toString(transfer.snapshot()));
+        plan.change(transfer.claim(), what, note);
+        plan.basedOn(from == null ? "" : from.volume(), transfer.to().value(), Long.toString(transfer.snapshot()));
     }
 
-    /** Returns the name of the newest snapshot that is available for all of the volumes. */
-    private String newestAvailable(List<Source> volumes) throws RefusedException {
-        for (Snapshot candidate : cluster.snapshots().ofVolume(volumes.get(0).volume())) {
-            if (volumes.stream()
-                    .allMatch(volume -> findAvailable(volume, candidate.name()).isPresent())) {
-                return candidate.name();
-            }
-        }
-        String claims = volumes.stream().map(Source::claim).collect(Collectors.joining(" and "));
-        throw new RefusedException(SnapshotRefusals.NO_COPY, "No reachable host has a snapshot of " + claims);
+    private Demand demand(List<Source> volumes) {
+        return new Demand(
+                volumes, users.expected(users.mountedWith(volumes.get(0).claim())), request.type() != Job.Type.RESET);
     }
 
-    private HostId target(Source volume) throws RefusedException {
-        Optional<HostId> best = cluster.available()
-                .filter(node -> canTake(node, volume))
-                .map(Node::host)
-                .min(preference(volume));
-        if (best.isPresent()) {
-            return best.get();
-        }
-        if (request.node().isEmpty()) {
-            throw new RefusedException(SnapshotRefusals.NO_NODE, "No other node that runs workloads is reachable");
-        }
-        String node = DisplayName.sanitise(request.node(), 63);
-        throw new RefusedException(
-                SnapshotRefusals.NO_NODE,
-                node + " cannot take " + volume.claim() + ", which is on " + cluster.name(volume.host()));
+    private static Predicate<Node> beside(List<Source> kept) {
+        return node -> kept.stream().map(Source::host).allMatch(node.host()::equals);
     }
 
-    private boolean canTake(Node node, Source volume) {
-        boolean current = node.host().equals(volume.host());
-        if (current && request.type() == Job.Type.MOVE) {
-            return false;
+    private HostId target(Demand demand, Predicate<Node> possible) throws RefusedException {
+        Predicate<Node> requested =
+                node -> List.of("", node.name(), node.hostName()).contains(request.node());
+        List<Candidate> candidates = nodes.assess(demand, possible.and(requested));
+        if (candidates.isEmpty() || !isAcceptable(candidates.get(0), demand.volumes())) {
+            String refusal = request.node().isEmpty()
+                    ? "No reachable node can"
+                    : DisplayName.sanitise(request.node(), 63) + " cannot";
+            String problems = candidates.stream()
+                    .limit(MAX_LISTED_NODES)
+                    .map(one -> "; " + one.problem())
+                    .collect(Collectors.joining());
+            throw new RefusedException(
+                    SnapshotRefusals.NO_NODE,
+                    "%s take %s, which is on %s%s"
+                            .formatted(
+                                    refusal,
+                                    describe(demand.volumes()),
+                                    cluster.name(demand.volumes().get(0).host()),
+                                    problems));
         }
-        if (request.node().isEmpty()) {
-            return current || node.runsWorkloads();
+        Candidate best = candidates.get(0);
+        if (!best.isSuitable()) {
+            plan.warning("The operation may fail, because " + best.problem());
+            plan.basedOn("unsuitable");
         }
-        return node.runsWorkloads() && List.of(node.name(), node.hostName()).contains(request.node());
+        nodes.reserve(best.node(), demand);
+        return best.node().host();
     }
 
     /**
-     * Prefers the current host, then one with space, then one without volumes of the namespace, then one with a copy.
+     * The size of a restore is only estimated, and it fails before any pod stops. A lost volume has no running pod, so
+     * it may go to a node that cannot run one yet.
      */
-    private Comparator<HostId> preference(Source volume) {
-        Set<HostId> occupied = new HashSet<>();
-        bound.forEach(other -> occupied.add(other.host()));
-        transfers.forEach(transfer -> occupied.add(transfer.to()));
-        Set<HostId> holders = new HashSet<>();
-        for (Snapshot snapshot : cluster.snapshots().ofVolume(volume.volume())) {
-            holders.addAll(cluster.copies().of(snapshot));
+    private boolean isAcceptable(Candidate candidate, List<Source> volumes) {
+        if (request.type() == Job.Type.MOVE) {
+            return candidate.isSuitable();
         }
-        return Comparator.comparing((HostId host) -> !host.equals(volume.host()))
-                .thenComparing(cluster.copies()::isFull)
-                .thenComparing(occupied::contains)
-                .thenComparing(host -> !holders.contains(host));
+        boolean forced = !request.node().isEmpty() && volumes.stream().allMatch(this::isLost);
+        return candidate.obstacles().isEmpty() || forced || volumes.stream().anyMatch(this::awaitsBackup);
+    }
+
+    private static String describe(List<Source> volumes) {
+        return volumes.stream().map(Source::claim).collect(Collectors.joining(" and "));
     }
 
     /** Controllers replace their pods at any time, so only the other pods belong to the plan's fingerprint. */
     private void describePods() {
-        List<String> claims =
-                transfers.stream().map(transfer -> transfer.from().claim()).toList();
+        List<String> claims = transfers.stream()
+                .filter(transfer -> transfer.from() != null)
+                .map(Transfer::claim)
+                .toList();
         List<String> replaced = new ArrayList<>();
-        for (Pod pod : Pods.mounting(pods, claims)) {
+        for (Pod pod : Pods.mounting(users.pods(), claims)) {
             String name = pod.getMetadata().getName();
             if (pod.getMetadata().getOwnerReferences().isEmpty()) {
                 plan.change("Pod " + name, "is deleted. It has no controller, so you must create it again");

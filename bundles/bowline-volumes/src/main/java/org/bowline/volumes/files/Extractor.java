@@ -10,7 +10,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.base.process.FileTree;
@@ -19,6 +21,7 @@ import org.bowline.volumes.tree.Block;
 import org.bowline.volumes.tree.Compression;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
+import org.bowline.volumes.tree.TreeReader;
 import org.bowline.volumes.tree.ValidatingReader;
 
 /**
@@ -44,7 +47,35 @@ public final class Extractor {
         data = Libc.raw(directory.resolve("data"));
         links = Libc.raw(Files.createDirectory(directory.resolve("links")));
         disk = Files.getFileStore(directory);
-        reserve = Math.min(disk.getTotalSpace() / 10, MAX_RESERVE);
+        reserve = reserveOf(disk);
+    }
+
+    private static long reserveOf(FileStore disk) throws IOException {
+        return Math.min(disk.getTotalSpace() / 10, MAX_RESERVE);
+    }
+
+    /** Returns how many bytes can be extracted into a directory. */
+    public static long freeSpace(Path directory) throws IOException {
+        FileStore disk = Files.getFileStore(directory);
+        return Math.max(0, disk.getUsableSpace() - reserveOf(disk));
+    }
+
+    /** Estimates how many bytes a tree needs on disk. Holes need none, and hard links count once. */
+    public static long neededSpace(ChunkStore store, Digest root) throws IOException {
+        long bytes = 0;
+        Set<Long> linked = new HashSet<>();
+        TreeReader tree = new TreeReader(store, root);
+        for (int count = 0; tree.hasEntry() && count < FileEntry.MAX_COUNT; tree.advance(), count++) {
+            FileStatus status = tree.entry().status();
+            long stored = 0;
+            while (tree.nextBlock() != null) {
+                stored += Block.SIZE;
+            }
+            if (!status.linked() || linked.add(status.inode())) {
+                bytes += (Math.min(stored, status.size()) + PAGE - 1) / PAGE * PAGE;
+            }
+        }
+        return bytes;
     }
 
     /**

@@ -93,6 +93,18 @@ final class Capture implements Closeable {
                         .formatted(maxPause.toSeconds()));
     }
 
+    /** Like {@link #run}, but the pods keep writing, so the result only shortens a later snapshot. */
+    Map<String, Snapshot.Contents> runWithoutPause() throws IOException {
+        Map<String, Snapshot.Contents> contents = new HashMap<>();
+        for (Map.Entry<String, VolumeScanner> volume : scanners.entrySet()) {
+            VolumeScanner scanner = volume.getValue();
+            scanner.copy();
+            contents.put(volume.getKey(), new Snapshot.Contents(scanner.merge(), time, scanner.bytes(), 0));
+        }
+        store.flush();
+        return contents;
+    }
+
     /** Returns false if a pod has started or stopped, and so may have written during the scan. */
     private boolean scanWhilePaused(List<PodFreezer.Hook> hooks, Duration maxPause) throws IOException {
         Optional<Set<Path>> pods = PodFreezer.findPods(scanners.keySet());

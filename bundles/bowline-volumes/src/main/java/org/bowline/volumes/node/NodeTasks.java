@@ -33,6 +33,7 @@ import org.bowline.base.process.FileTree;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.spi.shell.CommandOutput;
 import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.files.Extractor;
 import org.bowline.volumes.state.Snapshot;
@@ -68,7 +69,17 @@ public final class NodeTasks implements ProtocolHandler {
     /** The shell commands to run in a container before and after the pause. An empty one is skipped. */
     public record ContainerHook(String containerId, String before, String after) {}
 
-    /** @param volumes the names of the volumes to snapshot together */
+    /**
+     * The bytes that a host can still write to new volumes, and to its snapshot store.
+     *
+     * @param sameDisk whether both are on one file system
+     */
+    public record Space(long volumes, long store, boolean sameDisk) {}
+
+    /**
+     * @param volumes the names of the volumes to snapshot together
+     * @param maxPause zero for a {@link Snapshot.Trigger#PRECOPY}
+     */
     public record Take(List<String> volumes, List<ContainerHook> hooks, Duration maxPause) {}
 
     /** @param volume the volume to create; null only to fetch the snapshot */
@@ -76,7 +87,8 @@ public final class NodeTasks implements ProtocolHandler {
 
     private enum Method {
         TAKE,
-        RESTORE
+        RESTORE,
+        SPACE
     }
 
     /**
@@ -152,6 +164,24 @@ public final class NodeTasks implements ProtocolHandler {
         return call(host, Method.TAKE, new Call(key, catalog.serial(), request, null), watcher);
     }
 
+    /** Returns a host's untrusted report of its free space. */
+    public Space space(HostId host) throws IOException {
+        return host.equals(group.view().self()) ? localSpace() : rpc.call(host, Method.SPACE, "", Space.class);
+    }
+
+    private Space localSpace() throws IOException {
+        long store = local.open().space().free();
+        Path directory = existingAncestor(volumes.staging());
+        Object storeDevice = Files.getAttribute(existingAncestor(local.restoreDirectory()), "unix:dev");
+        return new Space(
+                Extractor.freeSpace(directory), store, storeDevice.equals(Files.getAttribute(directory, "unix:dev")));
+    }
+
+    private static Path existingAncestor(Path path) {
+        Path parent = path.toAbsolutePath().getParent();
+        return parent == null || Files.exists(path) ? path : existingAncestor(parent);
+    }
+
     /** Copies a snapshot to a host. Unless the volume is null or exists, creates it there from the snapshot. */
     public void restore(HostId host, String key, Snapshot snapshot, Snapshot.@Nullable Source volume, Watcher watcher)
             throws IOException {
@@ -204,7 +234,8 @@ public final class NodeTasks implements ProtocolHandler {
             if (!group.view().voters().contains(client)) {
                 throw new IOException(client + " is not a leader");
             }
-            return poll(request.operation(Method.class), request.argument(Call.class));
+            Method method = request.operation(Method.class);
+            return method == Method.SPACE ? localSpace() : poll(method, request.argument(Call.class));
         });
     }
 
@@ -247,6 +278,7 @@ public final class NodeTasks implements ProtocolHandler {
 
     private Future<Map<String, Snapshot.Contents>> submit(Method method, Call call) {
         return switch (method) {
+            case SPACE -> throw new IllegalArgumentException("not a task");
             case TAKE -> taking.submit(() -> runTake(Objects.requireNonNull(call.take(), "take")));
             case RESTORE -> restoring.submit(() -> runRestore(Objects.requireNonNull(call.restore(), "restore")));
         };
@@ -259,7 +291,9 @@ public final class NodeTasks implements ProtocolHandler {
         return local.use(store -> {
             try (Capture capture = new Capture(store)) {
                 for (String volume : request.volumes()) {
-                    Optional<Snapshot> base = catalog.index().ofVolume(volume).stream()
+                    Optional<Snapshot> base = Stream.concat(
+                                    catalog.index().precopies().stream(), catalog.index().ofVolume(volume).stream())
+                            .filter(one -> one.source().volume().equals(volume))
                             .filter(replicator::isComplete)
                             .findFirst();
                     capture.add(
@@ -267,7 +301,9 @@ public final class NodeTasks implements ProtocolHandler {
                             volumes.data(volume),
                             base.map(Snapshot::root).orElse(null));
                 }
-                Map<String, Snapshot.Contents> contents = capture.run(hooks, request.maxPause());
+                Map<String, Snapshot.Contents> contents = request.maxPause().isZero()
+                        ? capture.runWithoutPause()
+                        : capture.run(hooks, request.maxPause());
                 if (!request.volumes().stream().map(volumes::data).allMatch(Files::isDirectory)) {
                     throw new IOException("the volume was erased during its snapshot");
                 }
@@ -292,7 +328,9 @@ public final class NodeTasks implements ProtocolHandler {
                 replicator.copy(snapshot);
                 long lost = store.lost();
                 try {
-                    if (volume != null && !Files.exists(volumes.data(volume.volume()))) {
+                    if (volume == null) {
+                        requireSpaceForMove(store, snapshot.name());
+                    } else if (!Files.exists(volumes.data(volume.volume()))) {
                         extract(store, snapshot, volume);
                     }
                     return Map.of();
@@ -304,6 +342,21 @@ public final class NodeTasks implements ProtocolHandler {
                 }
             }
         });
+    }
+
+    /** A move writes its volumes only after its pods have stopped, and they may have grown since it was planned. */
+    private void requireSpaceForMove(ChunkStore store, String name) throws IOException {
+        long missing = -localSpace().volumes();
+        for (Snapshot precopy : catalog.index().precopies()) {
+            if (precopy.name().equals(name)
+                    && replicator.isComplete(precopy)
+                    && !precopy.source().host().equals(group.view().self())) {
+                missing += Extractor.neededSpace(store, precopy.root());
+            }
+        }
+        if (missing > 0) {
+            throw new IOException("the volumes need " + CommandOutput.size(missing) + " more disk space");
+        }
     }
 
     private void extract(ChunkStore store, Snapshot snapshot, Snapshot.Source volume) throws IOException {

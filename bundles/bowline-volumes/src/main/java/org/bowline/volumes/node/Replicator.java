@@ -354,7 +354,7 @@ public final class Replicator implements ProtocolHandler {
             throw new IOException(channel.peer() + " is not a node of the cluster");
         }
         Set<Digest> roots = voter
-                ? catalog.index().all().stream().map(Snapshot::root).collect(Collectors.toSet())
+                ? catalog.index().stored().stream().map(Snapshot::root).collect(Collectors.toSet())
                 : catalog.index().rootsAssignedTo(channel.peer());
         ChunkProtocol.serve(channel, local.open(), roots);
     }

@@ -38,7 +38,7 @@ public record Job(
      *
      * <pre>
      * snapshot:       SNAPSHOTTING
-     * restore, move:  COPYING - STOPPING - FINALISING - SWITCHING
+     * restore, move:  COPYING - STOPPING - FINALISING - SWITCHING - STARTING
      *                              +-----------+------- REVERTING
      * </pre>
      */
@@ -53,6 +53,8 @@ public record Job(
         FINALISING,
         /** Binds the claims to the new volumes, which became current when this phase began. */
         SWITCHING,
+        /** Waits until the pods are ready. */
+        STARTING,
         /** Binds the claims to the old volumes after a failure or a cancellation. */
         REVERTING
     }
@@ -107,6 +109,11 @@ public record Job(
         return items.stream().map(item -> item.to().claim()).toList();
     }
 
+    /** Returns whether the new volumes are current. They stay so even if the job fails. */
+    public boolean hasSwitched() {
+        return phase == Phase.SWITCHING || phase == Phase.STARTING;
+    }
+
     public List<Source> oldVolumes() {
         return items.stream().flatMap(item -> Stream.ofNullable(item.from())).toList();
     }
@@ -135,6 +142,7 @@ public record Job(
             case STOPPING -> "Stopping the pods";
             case FINALISING -> type == Type.MOVE ? "Copying the last changes" : "Protecting the new volumes";
             case SWITCHING -> "Switching to the new volumes";
+            case STARTING -> "Starting the pods on the new volumes";
             case REVERTING -> "Returning to the old volumes";
         };
     }

@@ -18,6 +18,7 @@ record JobRules(Audit audit) implements OperationType<Job> {
     private static final Duration COPY_DEADLINE = Duration.ofHours(12);
     private static final Duration STOP_DEADLINE = Duration.ofHours(1);
     private static final Duration BIND_DEADLINE = Duration.ofMinutes(2);
+    private static final Duration START_DEADLINE = Duration.ofMinutes(5);
     private static final int MAX_ATTEMPTS = 25; // over 3 minutes, which lets an agent restart
     private static final Set<String> OUTAGES = Set.of(
             SnapshotRefusals.STALE.code(), KubernetesRefusals.UNAVAILABLE.code(), KubernetesRefusals.CACHE_FULL.code());
@@ -41,6 +42,8 @@ record JobRules(Audit audit) implements OperationType<Job> {
             case FINALISING -> cancellable(job, COPY_DEADLINE).onFailure(job.in(Job.Phase.REVERTING));
             // Giving up would leave the claims blocked.
             case SWITCHING, REVERTING -> new Step<Job>(job.activity(), BIND_DEADLINE).neverGiveUp();
+            case STARTING ->
+                new Step<Job>(job.activity(), START_DEADLINE).cancellable("The claims keep their new volumes");
         };
     }
 
@@ -62,7 +65,8 @@ record JobRules(Audit audit) implements OperationType<Job> {
 
     @Override
     public boolean isPermanent(IOException error) {
-        return SnapshotRefusals.isFinal(error);
+        return SnapshotRefusals.isFinal(error)
+                || (error instanceof RefusedException refused && refused.refusal() == SnapshotRefusals.REJECTED);
     }
 
     @Override

@@ -58,7 +58,10 @@ public final class Jobs extends OperationLog<Job> {
 
     /** Returns the claims that running jobs give another volume. */
     public Set<String> busyClaims() {
-        return unfinished().stream().flatMap(job -> job.claims().stream()).collect(Collectors.toSet());
+        return unfinished().stream()
+                .filter(job -> job.phase() != Job.Phase.STARTING)
+                .flatMap(job -> job.claims().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether the job may have continued in a part of the log that a takeover has lost. */

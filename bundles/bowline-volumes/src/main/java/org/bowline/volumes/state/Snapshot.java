@@ -41,9 +41,12 @@ public record Snapshot(
         MANUAL,
         @JsonProperty("before-upgrade")
         BEFORE_UPGRADE,
-        /** For a move or a site backup, or the first state of a restored volume. */
+        /** For a site backup, or the first state of a moved or restored volume. */
         @JsonProperty("transfer")
         TRANSFER,
+        /** The first copy of a move. It is read without a pause, so it is inconsistent, and is never listed. */
+        @JsonProperty("precopy")
+        PRECOPY,
         /** Imported from a site backup. The volume is restored from it automatically. */
         @JsonProperty("backup")
         BACKUP,

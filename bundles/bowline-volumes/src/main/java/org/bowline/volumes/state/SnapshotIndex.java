@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.state.Snapshot.Source;
@@ -23,14 +24,22 @@ public final class SnapshotIndex {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
+    private final List<Snapshot> stored;
     private final List<Snapshot> all;
+    private final List<Snapshot> precopies;
     private final Map<String, List<Snapshot>> byClaim;
     private final Map<String, List<Snapshot>> byVolume;
     private final Map<HostId, Set<Digest>> roots = new ConcurrentHashMap<>();
 
     public SnapshotIndex(Collection<Snapshot> snapshots) {
-        all = snapshots.stream()
+        stored = snapshots.stream()
                 .sorted(Comparator.comparingLong(Snapshot::number).reversed())
+                .toList();
+        all = stored.stream()
+                .filter(snapshot -> snapshot.trigger() != Trigger.PRECOPY)
+                .toList();
+        precopies = stored.stream()
+                .filter(snapshot -> snapshot.trigger() == Trigger.PRECOPY)
                 .toList();
         byClaim = groupBy(all, snapshot -> snapshot.source().claim());
         byVolume = groupBy(
@@ -46,6 +55,16 @@ public final class SnapshotIndex {
         return all;
     }
 
+    /** Like {@link #all}, but with the {@link #precopies}. */
+    public List<Snapshot> stored() {
+        return stored;
+    }
+
+    /** Returns the first copies of moves. Only {@link #stored}, {@link #named} and the assignments include them. */
+    public List<Snapshot> precopies() {
+        return precopies;
+    }
+
     /** Searches all snapshots. */
     public List<Snapshot> find(Predicate<Snapshot> filter) {
         return all.stream().filter(filter).toList();
@@ -56,7 +75,9 @@ public final class SnapshotIndex {
     }
 
     public List<Snapshot> assignedTo(HostId host) {
-        return find(snapshot -> snapshot.holders().containsKey(host));
+        return stored.stream()
+                .filter(snapshot -> snapshot.holders().containsKey(host))
+                .toList();
     }
 
     /** Returns the roots of the snapshots that are assigned to a host, as the same instance on each call. */
@@ -81,8 +102,9 @@ public final class SnapshotIndex {
     }
 
     public Optional<Snapshot> named(Source volume, String name) {
-        return ofVolume(volume.volume()).stream()
-                .filter(snapshot -> snapshot.name().equals(name))
+        return Stream.concat(ofVolume(volume.volume()).stream(), precopies.stream())
+                .filter(snapshot -> snapshot.name().equals(name)
+                        && snapshot.source().volume().equals(volume.volume()))
                 .findFirst();
     }
 

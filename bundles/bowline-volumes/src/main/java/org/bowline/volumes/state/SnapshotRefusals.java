@@ -27,7 +27,22 @@ public final class SnapshotRefusals {
             "volume-node-unavailable",
             409,
             "No node can take the volume",
-            "Choose a reachable node that runs workloads, or add one to the cluster.");
+            "Choose a reachable node that can run the pods and has enough space, or add one to the cluster.");
+    public static final RefusalType NAME_REQUIRED = RefusalType.of(
+            "snapshot-required",
+            409,
+            "A restore would discard current data",
+            "To return to an earlier state, name a snapshot from volume:snapshots with --snapshot.");
+    public static final RefusalType INVALID_CLAIM = RefusalType.of(
+            "volume-claim-invalid",
+            409,
+            "The claim cannot be used",
+            "Name one claim as NAMESPACE/CLAIM. A new claim needs an unused name in an existing namespace.");
+    public static final RefusalType REJECTED = RefusalType.of(
+            "volume-claim-rejected",
+            409,
+            "Kubernetes would not admit the claim or its pods",
+            "Change the quota or the admission policy, and try again.");
 
     public static final RefusalType STALE = RefusalType.of(
             "volumes-unknown", 503, "The state of the volumes is unknown", "Check the Cluster page, and try again.");

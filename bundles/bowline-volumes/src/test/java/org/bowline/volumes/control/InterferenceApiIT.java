@@ -104,7 +104,7 @@ class InterferenceApiIT extends VolumeScenario {
 
         start(Job.Type.MOVE, "c");
 
-        assertThat(finish()).isEmpty();
+        advanceTo(Phase.STARTING);
         assertThat(api.resource(waiting).get()).isNotNull();
         assertThat(claim().require().getMetadata().getOwnerReferences()).hasSize(1);
     }
@@ -187,10 +187,11 @@ class InterferenceApiIT extends VolumeScenario {
 
     @Test
     void aSiteBackupIsRestoredDespiteARunningHostAndAFailedMove() throws IOException {
-        a.snapshotter.record(Map.of(original, snapshot("first").contents()), "backup", Snapshot.Trigger.BACKUP);
-        await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
         a.jobs.cancel(start(Job.Type.MOVE, "c").id(), USER);
         assertThat(finish()).contains("Cancelled");
+        a.snapshotter.record(Map.of(original, snapshot("first").contents()), "backup", Snapshot.Trigger.BACKUP);
+        await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
+        assertRefused(SnapshotRefusals.BUSY, () -> start(Job.Type.MOVE, "c"));
         a.catalog.setFailure(namespace, "An earlier failure");
 
         a.replacements.startAutomatically(Job.Type.RESTORE, namespace, original::equals);

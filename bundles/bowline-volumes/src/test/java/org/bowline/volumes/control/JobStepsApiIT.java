@@ -83,7 +83,8 @@ class JobStepsApiIT extends VolumeScenario {
     void aJobSurvivesInterruptionsInEveryStep(Job.Type type, String expected) throws IOException {
         snapshot("earlier");
         Files.writeString(rows(original), "second");
-        start(type, "c");
+        a.replacements.start(
+                Replacement.of(type, namespace, type == Job.Type.MOVE ? "" : "earlier", "c"), Approval.ANY, USER);
 
         assertThat(finishWithInterruptions()).isEmpty();
 
@@ -112,7 +113,7 @@ class JobStepsApiIT extends VolumeScenario {
 
         assertThat(finishWithInterruptions()).isEqualTo("Cancelled by " + USER.name());
         assertThat(current()).isEqualTo(original);
-        assertThat(a.catalog.index().all()).extracting(Snapshot::name).isSubsetOf(id + "-first");
+        assertThat(a.catalog.index().all()).isEmpty();
         assertClaimIsUsable();
     }
 
@@ -312,7 +313,7 @@ class JobStepsApiIT extends VolumeScenario {
     @Test
     void onlyTheConfirmedPlanIsStartedAndOnlyOnce() throws Exception {
         snapshot("earlier");
-        Replacement request = request(Job.Type.RESTORE, "");
+        Replacement request = request(Job.Type.RESTORE, "").as("copy");
         Approval outdated = Approval.of(a.replacements.prepare(request).plan());
         snapshot("later");
         assertRefused(Refusal.PLAN_CHANGED, () -> a.replacements.start(request, outdated, USER));

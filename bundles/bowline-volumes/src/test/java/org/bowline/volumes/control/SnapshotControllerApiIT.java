@@ -109,7 +109,7 @@ class SnapshotControllerApiIT extends VolumeScenario {
                     Map.of(original, manual.contents(), other, manual.contents()), "s" + number, SCHEDULED);
         }
         createPod("database", "data"); // never stops
-        start(Job.Type.RESTORE, "");
+        startRestore("manual", "");
 
         a.startController();
 

@@ -115,7 +115,7 @@ abstract class VolumeScenario {
             eraser = new VolumeEraser(kubernetes, agent.group, records, inventories, jobs, hosts, catalog, audit);
             reader = new ClusterReader(kubernetes, agent.group, site.settings, catalog, records, inventories);
             snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
-            replacements = new Replacements(kubernetes, reader, jobs);
+            replacements = new Replacements(kubernetes, reader, jobs, tasks);
             steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);
             service = new ApplicationVolumes(
                     reader,
@@ -244,6 +244,10 @@ abstract class VolumeScenario {
 
     Run<Job> start(Job.Type type, String node) throws IOException {
         return a.replacements.start(request(type, node), Approval.ANY, USER);
+    }
+
+    Run<Job> startRestore(String snapshot, String node) throws IOException {
+        return a.replacements.start(Replacement.of(Job.Type.RESTORE, namespace, snapshot, node), Approval.ANY, USER);
     }
 
     Run<Job> lastJob() {
