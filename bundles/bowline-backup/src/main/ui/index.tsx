@@ -62,6 +62,7 @@ function Backup() {
       {status && status.time && (
         <p>
           The last scheduled site backup was written to {status.destination} on {dateTime(status.time)}.
+          {status.verified && ` It was read back and verified on ${dateTime(status.verified)}.`}
         </p>
       )}
       {status && !status.destination && <p>No site backup is scheduled. Schedule one on the Configuration page.</p>}
@@ -97,18 +98,26 @@ function BackupDialog({ encrypted, onKey, onClose }: BackupProps) {
   const paths = Object.keys(SCOPES);
   const [path, pick] = useState(paths[encrypted && groupRole !== 'follower' ? 0 : 1]);
   const [key, setKey] = useState<BackupKey | null>(null);
-  const [busy, failed, createKey] = useAction(() => post<BackupKey>('/site/backup/keys').then(setKey).then(onKey));
+  // The key is activated only once the user has it, because the dialog can be closed before it is shown.
+  const [busy, failed, advance] = useAction(() =>
+    key
+      ? post('/site/backup/keys/activate', { privateKey: key.privateKey }).then(onKey)
+      : post<BackupKey>('/site/backup/keys').then(setKey),
+  );
+  const [stored, setStored] = useState('');
+  const unconfirmed = key && stored.trim() !== key.privateKey ? 'Paste the key that you stored.' : null;
   const site = path === paths[0];
   const name = host?.name ?? 'host';
   const day = new Date().toISOString().slice(0, 10);
   const file = `${site ? 'site' : name}-${day}.backup.tar.gz${encrypted ? '.age' : ''}`;
-  const blocked = groupRole === 'follower' ? 'Back up the site on a leader.' : encrypted ? null : 'Create a key first.';
+  const noKey = encrypted ? null : `${key ? 'Activate the' : 'Create a'} key first.`;
+  const blocked = groupRole === 'follower' ? 'Back up the site on a leader.' : noKey;
   const actions = (
     <>
       <Button onClick={onClose}>Close</Button>
       {!encrypted && (
-        <Button icon="key" busy={busy} onClick={createKey}>
-          Create key
+        <Button icon="key" busy={busy} reason={unconfirmed} onClick={advance}>
+          {key ? 'Activate key' : 'Create key'}
         </Button>
       )}
       {site && blocked ? (
@@ -140,12 +149,15 @@ function BackupDialog({ encrypted, onKey, onClose }: BackupProps) {
           </Notice>
           <code style={{ overflowWrap: 'anywhere' }}>{key.privateKey}</code>
           <Copy text={key.privateKey} label="Copy the key" />
+          {!encrypted && (
+            <Field label="Stored key" hint="Paste your copy to activate it." value={stored} onInput={setStored} />
+          )}
         </>
       )}
       {!encrypted && !site && (
         <Notice kind="warn">
           The file is not encrypted and contains this host’s private key and the group’s secrets. Anyone who has the
-          file can impersonate this host. Create a key to encrypt it.
+          file can impersonate this host. Create and activate a key to encrypt it.
         </Notice>
       )}
     </Dialog>

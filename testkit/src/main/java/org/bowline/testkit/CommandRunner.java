@@ -2,8 +2,8 @@ package org.bowline.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -47,7 +47,11 @@ public final class CommandRunner {
 
     /** Returns a pairing service that lists a single other host, so that a command can look that host up by name. */
     public static Pairing pairingWith(HostId id, String name) {
-        HostRow.Cell cell = new HostRow.Cell("healthy", 100, "", "");
+        return pairingWith(id, name, new HostRow.Cell("healthy", 100, "", ""));
+    }
+
+    /** @param cell the host's content state and health */
+    public static Pairing pairingWith(HostId id, String name, HostRow.Cell cell) {
         HostRow row = new HostRow(
                 id,
                 name,
@@ -71,10 +75,17 @@ public final class CommandRunner {
 
     /** Runs a command with empty standard input. No word may contain a single quote. */
     public Result run(String command, String... words) throws Exception {
+        return runWithInput("", command, words);
+    }
+
+    /** Like {@link #run}, with the given standard input. */
+    public Result runWithInput(String input, String command, String... words) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         Session session = factory.create(
-                InputStream.nullInputStream(), new PrintStream(out, true, UTF_8), new PrintStream(error, true, UTF_8));
+                new ByteArrayInputStream(input.getBytes(UTF_8)),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(error, true, UTF_8));
         session.put(ShellClient.VARIABLE, new ShellClient() {
             @Override
             public Optional<OutputStream> binary() {

@@ -5,6 +5,7 @@ import com.exceptionfactory.jagged.RecipientStanzaWriter;
 import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
+import com.exceptionfactory.jagged.x25519.X25519KeyFactory;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
@@ -23,6 +24,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import javax.crypto.spec.SecretKeySpec;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 
@@ -45,6 +48,23 @@ final class Age {
             return new BackupKey(pair.getPublic().toString(), pair.getPrivate().toString());
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot generate a key: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the public key that belongs to the first private key in a text. */
+    static String publicKey(String text) throws RefusedException {
+        String key = IDENTITY.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(
+                        Refusal.REQUEST_INVALID, "Expected a complete private key that starts with AGE-SECRET-KEY-1"));
+        try {
+            return new X25519KeyFactory()
+                    .translateKey(new SecretKeySpec(key.getBytes(StandardCharsets.US_ASCII), "X25519"))
+                    .toString();
+        } catch (GeneralSecurityException | IllegalArgumentException e) { // the cause may quote the key
+            throw new RefusedException(Refusal.REQUEST_INVALID, "The key contains a typing error");
         }
     }
 

@@ -1,6 +1,8 @@
 package org.bowline.backup;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,12 +15,21 @@ import java.util.List;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.process.FileTree;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The scheduled backups of one {@link BackupSeries}. Their names contain a serial number, so retention does not depend
  * on the clock.
  */
 record BackupDirectory(Path path, String series) {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
+
+    /** Reads a backup, and throws if it is damaged. */
+    interface Verifier {
+        void verify(InputStream backup) throws IOException;
+    }
+
     /** If the disk is not mounted, backups would fill the host's own disk, and be lost with it. */
     void requireOtherDisk(Path data) throws IOException {
         if (!Files.isDirectory(path)
@@ -31,8 +42,8 @@ record BackupDirectory(Path path, String series) {
         return Files.getAttribute(file, "unix:dev");
     }
 
-    /** Writes a backup, and returns its name. The oldest ones are deleted only once it is on disk. */
-    String add(int keep, AtomicFiles.Content content) throws IOException {
+    /** Writes a backup, and returns its name. The oldest ones are deleted only once it has been read back. */
+    String add(int keep, AtomicFiles.Content content, Verifier verifier) throws IOException {
         String prefix =
                 "site-" + Sha256.hex(series.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
         List<String> old = FileTree.children(path).stream()
@@ -49,6 +60,10 @@ record BackupDirectory(Path path, String series) {
                 content.writeTo(out);
             }
             AtomicFiles.force(partial);
+            dropFromCache(partial);
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(partial))) {
+                verifier.verify(in);
+            }
             AtomicFiles.move(partial, path.resolve(name));
         } finally {
             Files.deleteIfExists(partial);
@@ -57,5 +72,18 @@ record BackupDirectory(Path path, String series) {
             Files.delete(path.resolve(expired));
         }
         return name;
+    }
+
+    /** Makes the next read come from the disk. Java has no posix_fadvise, which GNU dd calls for these arguments. */
+    private static void dropFromCache(Path file) {
+        try {
+            new ProcessBuilder("dd", "if=" + file, "iflag=nocache", "count=0")
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException e) {
+            LOG.warn("Cannot run dd, so {} may be verified from memory: {}", file, e.getMessage());
+        }
     }
 }

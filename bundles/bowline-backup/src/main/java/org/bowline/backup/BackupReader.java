@@ -42,6 +42,11 @@ final class BackupReader implements Closeable {
     private final GZIPInputStream gzip;
     private final TarReader tar;
 
+    private interface FileHandler {
+        /** Reads the current file, and returns whether it is intact. */
+        boolean read(String path, long size, boolean hashed) throws IOException;
+    }
+
     private interface Step<T> {
         T run() throws IOException;
     }
@@ -95,6 +100,24 @@ final class BackupReader implements Closeable {
      */
     int unpack(Path folder, List<BackupPart> parts) throws IOException {
         FileStore disk = Files.getFileStore(Files.createDirectories(folder));
+        return readFiles(parts, (path, size, hashed) -> {
+            if (disk.getUsableSpace() - RESERVE < size) {
+                throw new IOException("less than " + (RESERVE >> 20) + " MiB of disk space would remain");
+            }
+            return unpack(path, size, folder, hashed);
+        });
+    }
+
+    /** Reads the remaining files without storing them, which checks the limits and the checksums of gzip and age. */
+    void verify(List<BackupPart> parts) throws IOException {
+        readFiles(parts, (path, size, hashed) -> discard() == size);
+    }
+
+    private long discard() throws IOException {
+        return reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
+    }
+
+    private int readFiles(List<BackupPart> parts, FileHandler handler) throws IOException {
         int stateFiles = 0;
         int damaged = 0;
         for (var next = reading(tar::next); next.isPresent(); next = reading(tar::next)) {
@@ -112,10 +135,8 @@ final class BackupReader implements Closeable {
                 throw invalid("%s is %d bytes long; the limit is %d".formatted(path, size, part.maxSize(name)));
             }
             if (!included) {
-                reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
-            } else if (disk.getUsableSpace() - RESERVE < size) {
-                throw new IOException("less than " + (RESERVE >> 20) + " MiB of disk space would remain");
-            } else if (!unpack(path, size, folder, part.isNamedByDigest(name))) {
+                discard();
+            } else if (!handler.read(path, size, part.isNamedByDigest(name))) {
                 damaged++;
             }
         }

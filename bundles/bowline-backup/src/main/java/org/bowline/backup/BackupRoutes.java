@@ -2,7 +2,10 @@ package org.bowline.backup;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.util.List;
+import org.bowline.api.plan.Plan;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
@@ -18,6 +21,9 @@ import org.osgi.service.component.annotations.Reference;
 public final class BackupRoutes implements Routes {
     private static final String KEY = "Bowline-Backup-Key";
     private static final String BYTES = "application/octet-stream";
+
+    /** @param privateKey proves that the caller has the key */
+    public record KeyActivation(String privateKey) {}
 
     private final Backups backups;
     private final SiteBackups site;
@@ -47,16 +53,21 @@ public final class BackupRoutes implements Routes {
                 Route.of("GET", "/site/backup/status", Role.VIEWER, exchange -> exchange.respond(site.status()))
                         .describedAs("Shows the backup keys and the last scheduled backup.")
                         .returns(SiteBackups.BackupStatus.class),
-                Route.of(
-                                "POST",
-                                "/site/backup/keys",
-                                Role.ADMIN,
-                                exchange -> exchange.respond(site.createKey(exchange.actor())))
-                        .describedAs("Creates a backup key. The private key is returned only once.")
+                Route.of("POST", "/site/backup/keys", Role.ADMIN, exchange -> exchange.respond(site.generateKey()))
+                        .describedAs("Generates a backup key, without storing or activating it.")
                         .returns(BackupKey.class),
+                Route.of("POST", "/site/backup/keys/activate", Role.ADMIN, this::activateKey)
+                        .describedAs("Encrypts future backups for a key. Only its public key is stored.")
+                        .withBody(KeyActivation.class)
+                        .returns(SiteBackups.BackupStatus.class),
                 restore("/host/restore", false, "Restores a lost host"),
                 restore("/site/restore", true, "Restores a lost site")
                         .withQuery("virtualIp", "The cluster's new virtual IP."));
+    }
+
+    private void activateKey(Exchange exchange) throws IOException {
+        site.activateKey(exchange.body(KeyActivation.class).privateKey(), exchange.actor());
+        exchange.respond(site.status());
     }
 
     private void backup(Exchange exchange, BackupScope scope) throws IOException {
@@ -66,8 +77,8 @@ public final class BackupRoutes implements Routes {
 
     private Route restore(String path, boolean wholeSite, String summary) {
         return Route.of("PUT", path, Role.ADMIN, exchange -> restore(exchange, wholeSite))
-                .describedAs(
-                        summary + " on this unlinked host, and restarts the agent. A dry run needs only the first MiB.")
+                .describedAs(summary + " on this unlinked host, and restarts the agent. "
+                        + "A dry run checks the whole file, unless you send exactly its first MiB.")
                 .withHeader(KEY, "The private key, if the backup is encrypted.")
                 .withBody(BYTES)
                 .onAnyHost()
@@ -75,14 +86,23 @@ public final class BackupRoutes implements Routes {
                 .returns(202, StagedRestore.class);
     }
 
+    /** A browser sends only the head, and does not see the response unless that has been consumed. */
+    private Plan dryRun(InputStream body, RestoreOptions options) throws IOException {
+        byte[] head = body.readNBytes(Backups.HEAD + 1);
+        Plan plan = backups.plan(new ByteArrayInputStream(head), options);
+        if (head.length != Backups.HEAD && plan.refused().isEmpty()) {
+            backups.verify(new SequenceInputStream(new ByteArrayInputStream(head), body), options);
+        }
+        return plan;
+    }
+
     private void restore(Exchange exchange, boolean wholeSite) throws IOException {
         RestoreOptions options = new RestoreOptions(
                 wholeSite,
                 exchange.header(KEY).orElse(""),
                 wholeSite ? exchange.query("virtualIp").orElse("") : "");
-        if (exchange.dryRun()) { // consume the whole body, or browsers will not see the response
-            exchange.respond(
-                    backups.plan(new ByteArrayInputStream(exchange.input().readNBytes(Backups.HEAD)), options));
+        if (exchange.dryRun()) {
+            exchange.respond(dryRun(exchange.input(), options));
         } else {
             exchange.respond(202, backups.restore(exchange.input(), options, exchange.approval(), exchange.actor()));
         }

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -68,17 +69,21 @@ final class BackupWriter implements Closeable {
             out.stopCompressing();
         }
         String root = "data/" + part.directory() + "/";
-        part.write(directory, new BackupPart.Archive() {
+        AtomicBoolean untouched = new AtomicBoolean(true);
+        BackupPart.Archive archive = new BackupPart.Archive() {
             @Override
             public void copy(String path) throws IOException {
+                untouched.set(false);
                 addAll(root, directory, path, part);
             }
 
             @Override
             public void add(String path, byte[] bytes) throws IOException {
+                untouched.set(false);
                 BackupWriter.this.add(root + path, bytes);
             }
-        });
+        };
+        Outages.retry(part, () -> part.write(directory, archive), untouched::get);
     }
 
     /** Adds the operator's configuration files. */

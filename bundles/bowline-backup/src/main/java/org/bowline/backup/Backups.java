@@ -76,7 +76,9 @@ public final class Backups {
             "backup-key-missing",
             409,
             "A site backup must be encrypted",
-            "Create a key with site:backup-key, or add a public key to the setting bowline.backup.");
+            "Create a key with site:backup-key, and activate it with site:backup-key --activate.");
+    static final RefusalType BUSY =
+            RefusalType.of("backup-busy", 409, "The site cannot be backed up now", "Try again later.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
@@ -89,6 +91,7 @@ public final class Backups {
     private final RestorePlanner planner;
     private final Path folder;
     private final ReentrantLock restoring = new ReentrantLock();
+    private final ReentrantLock writingSite = new ReentrantLock();
 
     @Activate // wiring only
     public Backups(
@@ -168,21 +171,30 @@ public final class Backups {
                 scope == BackupScope.SITE ? "site.backup" : "host.backup",
                 "",
                 detail,
-                () -> write(scope, keys, backup));
+                scope == BackupScope.SITE ? () -> writeSite(keys, backup) : () -> write(scope, keys, backup));
+    }
+
+    private void writeSite(List<String> keys, OutputStream backup) throws IOException {
+        RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+        if (keys.isEmpty()) {
+            throw new RefusedException(NO_KEY, "The group has no backup key");
+        }
+        if (!writingSite.tryLock()) {
+            throw new RefusedException(BUSY, "This host is writing another site backup");
+        }
+        try {
+            write(BackupScope.SITE, keys, backup);
+        } finally {
+            writingSite.unlock();
+        }
     }
 
     private void write(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {
         group.backup(); // throws any refusal before anything is written
-        if (scope == BackupScope.SITE) {
-            RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-            if (keys.isEmpty()) {
-                throw new RefusedException(NO_KEY, "The group has no backup key");
-            }
-        }
         List<BackupPart> included = parts.toWrite(scope);
         BackupManifest manifest = manifest(scope, included);
         for (BackupPart part : included) {
-            part.prepareBackup();
+            Outages.retry(part, part::prepareBackup, () -> true);
         }
         OutputStream encrypted = Age.encrypt(backup, keys);
         try (BackupWriter writer = new BackupWriter(encrypted)) {
@@ -241,6 +253,13 @@ public final class Backups {
         try (BackupReader reader = new BackupReader(backup, options.key())) {
             BackupManifest manifest = reader.manifest();
             return planner.plan(manifest, parts.toRestore(manifest, options.site()), options);
+        }
+    }
+
+    /** Reads a whole backup, and refuses with {@code BACKUP_INVALID} if it is truncated or damaged. */
+    public void verify(InputStream backup, RestoreOptions options) throws IOException {
+        try (BackupReader reader = new BackupReader(backup, options.key())) {
+            reader.verify(parts.toRestore(reader.manifest(), options.site()));
         }
     }
 

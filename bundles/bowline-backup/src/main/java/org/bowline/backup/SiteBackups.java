@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,10 @@ import org.bowline.api.Subscription;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.Host;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Settings;
@@ -66,12 +69,33 @@ public final class SiteBackups implements SiteCheck, MetricSource {
      * @param destination {@code HOST:DIRECTORY}; empty if there is no schedule
      * @param time when the last scheduled backup to that destination began
      * @param file the name of that backup
+     * @param verified when that backup was read back completely
      * @param problem what is wrong with the schedule; empty if nothing is
      */
     public record BackupStatus(
-            List<String> publicKeys, String destination, Optional<Instant> time, String file, String problem) {}
+            List<String> publicKeys,
+            String destination,
+            Optional<Instant> time,
+            String file,
+            Optional<Instant> verified,
+            String problem) {}
 
-    private record Last(String destination, @Nullable Instant time, String file, String failure) {}
+    /** @param writer the host that had the destination's host name, so that the schedule can follow it */
+    private record Last(
+            String destination,
+            @Nullable HostId writer,
+            @Nullable Instant time,
+            String file,
+            @Nullable Instant verified,
+            String failure) {
+        Last by(HostId host) {
+            return new Last(destination, host, time, file, verified, failure);
+        }
+
+        Last failed(String reason) {
+            return new Last(destination, writer, time, file, verified, reason);
+        }
+    }
 
     private final Backups backups;
     private final Settings settings;
@@ -84,7 +108,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private volatile boolean closed;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    private volatile @Nullable Pairing pairing;
+    volatile @Nullable Pairing pairing;
 
     // Confined to the loop's thread.
     private final Backoff retry = new Backoff(System::nanoTime, INTERVAL, Duration.ofHours(1));
@@ -115,9 +139,18 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         loop.close();
     }
 
-    /** Generates a key pair, and adds its public key to the settings. Blocks on the group's commit. */
-    public BackupKey createKey(Actor actor) throws IOException {
-        BackupKey key = Age.generate();
+    /** Generates a key pair. It has no effect until {@link #activateKey}, because it may never reach the user. */
+    public BackupKey generateKey() throws IOException {
+        return Age.generate();
+    }
+
+    /**
+     * Encrypts future backups for a key, and returns its public key. Blocks on the group's commit.
+     *
+     * @param privateKey proves that the user has the key; it is not stored
+     */
+    public String activateKey(String privateKey, Actor actor) throws IOException {
+        String publicKey = Age.publicKey(privateKey);
         long revision = settings.all().stream()
                 .filter(one -> one.pid().equals(BackupSettings.PID))
                 .mapToLong(Setting::revision)
@@ -127,24 +160,40 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 BackupSettings.PID,
                 Map.of(
                         BackupSettings.KEYS,
-                        Stream.concat(status().publicKeys().stream(), Stream.of(key.publicKey()))
+                        Stream.concat(status().publicKeys().stream(), Stream.of(publicKey))
+                                .distinct()
                                 .toList()),
                 revision,
                 actor);
-        return key;
+        return publicKey;
     }
 
     /** See {@link Backups#write}. */
     public void write(BackupScope scope, OutputStream out, Actor actor) throws IOException {
-        Pairing hosts = pairing;
-        if (scope == BackupScope.SITE
-                && (hosts == null
-                        || hosts.hosts().stream()
-                                .noneMatch(row -> row.id().equals(group.view().self())
-                                        && row.content().state().equals("synced")))) {
-            throw new RefusedException(INCOMPLETE, "This host does not have all of the group's content");
+        if (scope == BackupScope.SITE) {
+            requireWholeSite();
         }
         backups.write(scope, status().publicKeys(), out, actor);
+    }
+
+    private void requireWholeSite() throws RefusedException {
+        if (restores.running(SiteRestoreLog.SUBJECT).isPresent()) {
+            throw new RefusedException(Backups.BUSY, "The site is being restored");
+        }
+        Pairing hosts = pairing;
+        if (hosts == null
+                || hosts.hosts().stream()
+                        .noneMatch(row -> row.id().equals(group.view().self())
+                                && row.content().state().equals("synced"))) {
+            throw new RefusedException(INCOMPLETE, "This host does not have all of the group's content");
+        }
+    }
+
+    private List<HostId> named(String name) {
+        return group.view().members().stream()
+                .filter(member -> member.facts().name().equals(name))
+                .map(Member::id)
+                .toList();
     }
 
     private Last last(BackupSettings.Values values) {
@@ -152,7 +201,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         return slice.get(KEY)
                 .map(Entry::value)
                 .filter(last -> last.destination().equals(destination))
-                .orElse(new Last(destination, null, "", ""));
+                .orElse(new Last(destination, null, null, "", null, ""));
     }
 
     private static boolean isOlder(Last last, Duration age) {
@@ -165,7 +214,13 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         BackupSettings.Values values = BackupSettings.Values.read(settings);
         Last last = last(values);
         String problem = "";
-        if (!last.failure().isEmpty()) {
+        List<HostId> writers = named(values.host());
+        if (!last.destination().isEmpty()
+                && Collections.disjoint(writers, group.view().voters())) {
+            problem = "Site backups are scheduled on %s, which is not %s. Change the host in the setting %s"
+                    .formatted(
+                            values.host(), writers.isEmpty() ? "a host of this group" : "a leader", BackupSettings.PID);
+        } else if (!last.failure().isEmpty()) {
             problem = "The site backup to %s failed. %s".formatted(last.destination(), last.failure());
         } else if (!last.destination().isEmpty()
                 && isOlder(last, values.interval().multipliedBy(3).dividedBy(2))) {
@@ -173,7 +228,12 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                     + (last.time() == null ? " yet" : " since " + last.time());
         }
         return new BackupStatus(
-                values.keys(), last.destination(), Optional.ofNullable(last.time()), last.file(), problem);
+                values.keys(),
+                last.destination(),
+                Optional.ofNullable(last.time()),
+                last.file(),
+                Optional.ofNullable(last.verified()),
+                problem);
     }
 
     private Optional<BackupStatus> scheduled() {
@@ -214,6 +274,9 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 retry.reset();
             }
             tried = values;
+            if (!values.directory().isEmpty()) {
+                followWriter(values);
+            }
             if (!values.directory().isEmpty()
                     && values.host().equals(host.facts().name())
                     && retry.isDue()
@@ -228,6 +291,49 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         return INTERVAL;
     }
 
+    /** Keeps the schedule on this host after it was renamed, or restored on a machine with another name. */
+    private void followWriter(BackupSettings.Values values) throws IOException {
+        HostId self = group.view().self();
+        String name = host.facts().name();
+        Last last = last(values);
+        boolean wasWriter = self.equals(last.writer());
+        if (values.host().equals(name)) {
+            if (!wasWriter) {
+                group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, last.by(self))));
+            }
+        } else if (wasWriter && named(values.host()).stream().allMatch(self::equals)) {
+            settings.change(BackupSettings.PID, Map.of("host", List.of(name)), Settings.ANY_REVISION, Actor.SYSTEM);
+            LOG.info("Site backups are now scheduled on {}, which was named {}", name, values.host());
+        }
+    }
+
+    /** The agent has none of the user's private keys, so it reads the file back with a key that it then discards. */
+    String writeVerified(BackupDirectory directory, BackupSettings.Values values) throws IOException {
+        if (values.keys().isEmpty()) {
+            throw new RefusedException(Backups.NO_KEY, "The group has no backup key");
+        }
+        requireWholeSite();
+        BackupKey temporary = Age.generate();
+        List<String> keys = Stream.concat(values.keys().stream(), Stream.of(temporary.publicKey()))
+                .toList();
+        return directory.add(
+                values.keep(),
+                out -> backups.write(BackupScope.SITE, keys, untilClosed(out), Actor.SYSTEM),
+                in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), "")));
+    }
+
+    private OutputStream untilClosed(OutputStream out) {
+        return new BufferedOutputStream(out) {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+                if (closed) {
+                    throw new InterruptedIOException("The backup module has stopped");
+                }
+                super.write(bytes, offset, length);
+            }
+        };
+    }
+
     private Last writeScheduled(BackupSettings.Values values) {
         Last last = last(values);
         Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -235,30 +341,17 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             BackupSeries series = BackupSeries.currentOrNew(group, restores);
             BackupDirectory directory = new BackupDirectory(Path.of(values.directory()), series.id());
             directory.requireOtherDisk(host.data());
-            String file = directory.add(
-                    values.keep(),
-                    out -> write(
-                            BackupScope.SITE,
-                            new BufferedOutputStream(out) {
-                                @Override
-                                public synchronized void write(byte[] bytes, int offset, int length)
-                                        throws IOException {
-                                    if (closed) {
-                                        throw new InterruptedIOException("The backup module has stopped");
-                                    }
-                                    super.write(bytes, offset, length);
-                                }
-                            },
-                            Actor.SYSTEM));
+            String file = writeVerified(directory, values);
             retry.reset();
             LOG.info("Wrote the site backup {} to {}", file, values.directory());
-            return new Last(last.destination(), start, file, "");
+            Instant verified = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            return new Last(last.destination(), last.writer(), start, file, verified, "");
         } catch (IOException e) {
             String reason = e instanceof RefusedException refused
                     ? refused.detail()
                     : e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
             LOG.warn("Cannot write the site backup to {}; will retry: {}", values.directory(), reason);
-            return new Last(last.destination(), last.time(), last.file(), reason);
+            return last.failed(reason);
         }
     }
 }

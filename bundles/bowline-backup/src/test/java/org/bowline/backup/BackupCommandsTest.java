@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.bowline.backup.shell.BackupCommands;
@@ -62,6 +63,7 @@ class BackupCommandsTest {
     void onceThereIsAKeyAHostBackupNeedsIt() throws Exception {
         Path key = Files.writeString(
                 base.resolve("key"), shell.run("site:backup-key").out());
+        shell.runWithInput(Files.readString(key), "site:backup-key", "--activate");
         shell.run("host:backup", "-o", file + ".age");
 
         assertThat(shell.run("host:restore", file + ".age", "-y").error()).contains("--key");
@@ -70,6 +72,39 @@ class BackupCommandsTest {
                         .code())
                 .isZero();
         assertThat(machine.restarts).hasValue(1);
+    }
+
+    @Test
+    void aKeyIsActiveOnlyAfterTheUserHasReturnedIt() throws Exception {
+        String key = shell.run("site:backup-key").out();
+        for (String wrong : List.of("", key.substring(0, key.length() - 5), "AGE-SECRET-KEY-1" + "Q".repeat(58))) {
+            assertThat(shell.runWithInput(wrong, "site:backup-key", "--activate")
+                            .code())
+                    .isEqualTo(2);
+        }
+        assertThat(site.status().publicKeys()).isEmpty();
+
+        shell.runWithInput(key, "site:backup-key", "--activate");
+        shell.runWithInput(key, "site:backup-key", "--activate");
+
+        assertThat(site.status().publicKeys()).singleElement().matches(key::contains);
+    }
+
+    @Test
+    void aDryRunFindsDamageBeyondTheStartOfTheFile() throws Exception {
+        machine.write("data/store/large", "x".repeat(3 * Backups.HEAD));
+        Path large = base.resolve("large");
+        shell.run("host:backup", "-o", large.toString());
+        byte[] bytes = Files.readAllBytes(large);
+        byte[] truncated = Arrays.copyOf(bytes, 2 * Backups.HEAD);
+        bytes[2 * Backups.HEAD] ^= 1;
+
+        for (byte[] damaged : List.of(truncated, bytes)) {
+            Files.write(large, damaged);
+            CommandRunner.Result result = shell.run("host:restore", large.toString(), "--dry-run");
+            assertThat(result.code()).isEqualTo(2);
+            assertThat(result.error()).contains("not a complete backup");
+        }
     }
 
     @Test

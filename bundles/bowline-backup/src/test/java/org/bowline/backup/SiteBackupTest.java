@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
@@ -109,6 +111,59 @@ class SiteBackupTest {
                 .endsWith("identity");
     }
 
+    /** Fails the given calls. It counts the preparation, and the moments before and after its file is added. */
+    private record FailingPart(Set<Integer> failing, IOException failure, AtomicInteger calls) implements BackupPart {
+        @Override
+        public String directory() {
+            return "volumes";
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SITE;
+        }
+
+        @Override
+        public boolean includes(String path) {
+            return true;
+        }
+
+        @Override
+        public void prepareBackup() throws IOException {
+            count();
+        }
+
+        @Override
+        public void write(Path directory, Archive archive) throws IOException {
+            count();
+            archive.copy("rows");
+            count();
+        }
+
+        private void count() throws IOException {
+            if (failing.contains(calls.incrementAndGet())) {
+                throw failure;
+            }
+        }
+    }
+
+    private byte[] writeWithFailures(RefusalType refusal, Integer... calls) throws Exception {
+        old.start(
+                Machine.IDENTITY,
+                new FailingPart(Set.of(calls), new RefusedException(refusal, "Down"), new AtomicInteger()));
+        return write(BackupScope.SITE, key.publicKey());
+    }
+
+    @Test
+    void aBriefOutageIsRetriedUnlessAFileWouldBeAddedTwice() throws Exception {
+        assertThatThrownBy(() -> writeWithFailures(Refusal.NOT_FOUND, 1)).hasMessageContaining("Down");
+        assertThatThrownBy(() -> writeWithFailures(Refusal.STARTING, 3)).hasMessageContaining("Down");
+
+        restore(writeWithFailures(Refusal.STARTING, 1, 3), true, key.privateKey());
+
+        assertThat(fresh.base.resolve("data/staged/files/data/volumes/rows")).exists();
+    }
+
     @Test
     void wrongKeysAreRefused() throws IOException {
         for (String wrong :
@@ -152,15 +207,23 @@ class SiteBackupTest {
     @Test
     void retentionDeletesOnlyItsOwnFilesAndOnlyAfterASuccess(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
-        String foreign = new BackupDirectory(disk, "other").add(1, out -> out.write(1));
-        directory.add(2, out -> out.write(1));
-        String second = directory.add(2, out -> out.write(1));
-        String third = directory.add(2, out -> out.write(1));
+        String foreign = new BackupDirectory(disk, "other").add(1, out -> out.write(1), InputStream::read);
+        directory.add(2, out -> out.write(1), InputStream::read);
+        String second = directory.add(2, out -> out.write(1), InputStream::read);
+        String third = directory.add(2, out -> out.write(1), InputStream::read);
 
-        assertThatThrownBy(() -> directory.add(1, out -> {
-                    throw new IOException("full");
-                }))
+        assertThatThrownBy(() -> directory.add(
+                        1,
+                        out -> {
+                            throw new IOException("full");
+                        },
+                        InputStream::read))
                 .hasMessage("full");
+        RestoreOptions options = new RestoreOptions(true, key.privateKey(), "");
+        assertRefused(
+                () -> directory.add(
+                        1, out -> out.write(backup, 0, backup.length - 1), in -> fresh.backups.verify(in, options)),
+                Backups.BACKUP_INVALID);
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(foreign, second, third);
         assertThatThrownBy(() -> directory.requireOtherDisk(folder)).hasMessageContaining("mounted");
     }

@@ -212,6 +212,9 @@ class AccessIT {
         ui.see("Back up alpha", "not encrypted");
         ui.press("Create key");
         String key = ui.find("dialog code").textContent();
+        assertThat(alpha.rest().get("/site/backup/status").path("publicKeys")).isEmpty();
+        ui.type("Stored key", key);
+        ui.press("Activate key");
         ui.seeNo("not encrypted");
         ui.pick("Contents", "The whole site, with the cluster and its volumes");
         Path backup = Files.copy(ui.download("Download"), system.resolve("site.backup.tar.gz.age"));

@@ -3,6 +3,7 @@ package org.bowline.itests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bowline.itests.Agent;
@@ -20,11 +21,13 @@ record SiteRestoreSteps(ApplicationScenario test) {
         assertThat(test.shell(ApplicationScenario.REFUSED, "site:backup -o " + file("site.age")))
                 .contains("site:backup-key");
         test.shell(host, "site:backup-key >" + file("key"));
+        test.shell(0, "site:backup-key --activate", Files.readString(file("key")));
         test.site.on(host, "mkdir /opt/usb; mount -t tmpfs usb /opt/usb");
         test.shell(0, "site:config-set bowline.backup -y directory=/opt/usb host=" + host.name());
         KubernetesScenario.eventually(() -> {
             JsonNode status = host.rest().get("/site/backup/status");
             assertThat(status.path("file").asText()).as("%s", status).isNotEmpty();
+            assertThat(status.hasNonNull("verified")).isTrue();
         });
         test.site.on(host, "mv /opt/usb/* " + file("site.age"));
         assertThat(ExternalProgram.run(
@@ -54,6 +57,12 @@ record SiteRestoreSteps(ApplicationScenario test) {
         assertThat(test.shell(2, restore)).contains("--key");
         assertThat(test.shell(ApplicationScenario.REFUSED, restore + " --key " + file("key")))
                 .contains("--virtual-ip");
+        site.on(fresh, "head -c 3M %s >%s".formatted(file("site.age"), file("cut.age")));
+        assertThat(test.shell(
+                        2,
+                        "site:restore --dry-run %s --key %s --virtual-ip %s"
+                                .formatted(file("cut.age"), file("key"), virtualIp)))
+                .contains("truncated");
         test.shell(0, restore + " --key " + file("key") + " --virtual-ip " + virtualIp);
         return virtualIp;
     }

@@ -326,6 +326,9 @@ class SnapshotsLongIT extends ApplicationScenario {
         Agent leader = site.running().get(0);
         Agent second = site.startHost("new-2", "");
         site.changeAddress(second, site.lab().addressElsewhere(22));
+        eventually(() -> assertThat(
+                        rest().get("/site/backup/status").path("destination").asText())
+                .isEqualTo("new-1:/opt/usb"));
         Site.link(second.awaitReady(), Site.token(leader), Site.TIMEOUT);
         submit("POST", "/cluster/nodes", Map.of("nodes", List.of(ClusterCalls.node(leader, second, "control-plane"))));
         awaitHealthy(2);

@@ -83,6 +83,9 @@ public interface BackupPart {
      * Called before the first byte of a backup is written, so that a refusal still reaches the user. May block on other
      * hosts.
      *
+     * <p>A host writes one site backup at a time. If a {@code SITE} part throws a refusal with the status 503 or a
+     * plain {@code IOException}, the call is retried for two minutes. So is {@link #write}, unless it has added a file.
+     *
      * @since 1.7
      */
     default void prepareBackup() throws IOException {}

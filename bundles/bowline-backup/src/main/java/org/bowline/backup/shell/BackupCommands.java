@@ -91,16 +91,36 @@ public final class BackupCommands {
     @Command(
             scope = "site",
             name = "backup-key",
-            description = "Creates a key for backups, and prints the private key once.")
+            description = "Prints a new key for backups. Store it, and then activate it.")
     public static final class CreateKey extends BowlineCommand {
+        private static final int MAX_COMMENTS = 10; // lines before the key
+
+        @Option(
+                name = "--activate",
+                description = "Reads your stored key from standard input, and encrypts future backups for it.")
+        boolean activate;
+
         @Override
         protected int run(CommandOutput out) throws Exception {
-            BackupKey key = service(SiteBackups.class).createKey(out.actor());
+            SiteBackups backups = service(SiteBackups.class);
+            if (activate) {
+                out.line("Backups are now encrypted for %s.", backups.activateKey(readKey(out), out.actor()));
+                return OK;
+            }
+            BackupKey key = backups.generateKey();
             out.line("# public key: %s", key.publicKey());
             out.line(key.privateKey());
-            out.warn(
-                    "Store this key outside the site. Bowline does not keep it, and you cannot restore a backup without it.");
+            out.warn("Store this key outside the site: Bowline does not keep it, and a restore needs it.");
+            out.warn("The key is not in use yet. Activate it with: site:backup-key --activate <FILE");
             return OK;
+        }
+
+        private static String readKey(CommandOutput out) throws IOException {
+            String line = out.promptSecret("Private key: ");
+            for (int skipped = 0; line.startsWith("#") && skipped < MAX_COMMENTS; skipped++) {
+                line = out.promptSecret("Private key: ");
+            }
+            return line;
         }
     }
 
@@ -118,6 +138,7 @@ public final class BackupCommands {
             out.line("Public keys: %s", CommandOutput.text(status.publicKeys()));
             out.line("Schedule:    %s", status.destination().isEmpty() ? "none" : status.destination());
             status.time().ifPresent(time -> out.line("Last backup: %s (%s)", status.file(), time));
+            status.verified().ifPresent(time -> out.line("Verified:    %s", time));
             List<SiteCheck.Finding> problems = Stream.of(
                             service(SiteBackups.class).problems(),
                             service(SiteRestoreLog.class).problems())
@@ -166,12 +187,12 @@ public final class BackupCommands {
             try (InputStream in = open(file)) {
                 byte[] head = in.readNBytes(Backups.HEAD);
                 Plan plan = backups.plan(new ByteArrayInputStream(head), options);
+                InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
+                if (isDryRun() && plan.refused().isEmpty()) {
+                    backups.verify(whole, options);
+                }
                 return confirmAndRun(out, plan, "Restore this backup?", approval -> {
-                    StagedRestore done = backups.restore(
-                            new SequenceInputStream(new ByteArrayInputStream(head), in),
-                            options,
-                            approval,
-                            out.actor());
+                    StagedRestore done = backups.restore(whole, options, approval, out.actor());
                     done.warnings().forEach(out::warn);
                     return "The agent is restarting. Run " + next + " once it is back up.";
                 });
