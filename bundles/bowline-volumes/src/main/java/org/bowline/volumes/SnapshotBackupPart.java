@@ -7,10 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
-import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Kind;
 import org.bowline.api.content.chunks.ChunkStore;
@@ -23,19 +22,18 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.volumes.api.Volumes.Watcher;
+import org.bowline.volumes.control.BackupSelection;
 import org.bowline.volumes.control.ClusterReader;
+import org.bowline.volumes.control.Snapshotter;
 import org.bowline.volumes.node.LocalStore;
 import org.bowline.volumes.node.Replicator;
 import org.bowline.volumes.state.Copies;
-import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
-import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotCatalog;
-import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.bowline.volumes.tree.ChunkFiles;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -45,8 +43,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds a new snapshot of each volume to a site backup, and imports the snapshots after a site restore.
- * {@code snapshots.json} lists them. Each {@code NUMBER.chunks} file is a sequence of chunks, each preceded by its
- * length (4 bytes).
+ * {@code snapshots.json} lists them. Their data is in {@link ChunkFiles}.
  *
  * <p>Owns the thread {@code bowline-snapshots-import}.
  */
@@ -62,7 +59,9 @@ public final class SnapshotBackupPart implements BackupPart {
     private final ClusterReader reader;
     private final LocalStore local;
     private final Replicator replicator;
+    private final Snapshotter snapshotter;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-import", this::round);
+    private volatile @Nullable BackupSelection prepared;
 
     @Reference
     private volatile List<Operations> operations = List.of();
@@ -74,7 +73,8 @@ public final class SnapshotBackupPart implements BackupPart {
             @Reference Jobs jobs,
             @Reference ClusterReader reader,
             @Reference LocalStore local,
-            @Reference Replicator replicator) {
+            @Reference Replicator replicator,
+            @Reference Snapshotter snapshotter) {
 
         this.group = group;
         this.catalog = catalog;
@@ -82,6 +82,7 @@ public final class SnapshotBackupPart implements BackupPart {
         this.reader = reader;
         this.local = local;
         this.replicator = replicator;
+        this.snapshotter = snapshotter;
         loop.start();
     }
 
@@ -105,68 +106,23 @@ public final class SnapshotBackupPart implements BackupPart {
         return path.equals(INDEX) || ChunkFiles.isChunkFile(path);
     }
 
-    private List<Source> volumes() throws IOException {
-        requireNoSwitch();
-        List<Source> volumes = reader.live().covered();
-        requireNoSwitch();
-        return volumes;
-    }
-
-    /** During a restore or a move, a claim has no volume for a moment, so the backup would omit it. */
-    private void requireNoSwitch() throws RefusedException {
-        for (Job job : jobs.unfinished()) {
-            if (job.type() != Job.Type.SNAPSHOT) {
-                throw new RefusedException(SnapshotRefusals.BUSY, job.title());
-            }
-        }
-    }
-
     @Override
     public void prepareBackup() throws IOException {
-        if (!reader.hasCluster()) {
-            return;
-        }
-        List<String> namespaces =
-                volumes().stream().map(Source::namespace).distinct().toList();
-        for (String namespace : namespaces) {
-            takeSnapshot(namespace);
-        }
-        fetchNewest();
+        BackupSelection selection = new BackupSelection(reader, jobs, catalog);
+        selection.takeSnapshots(snapshotter);
+        fetch(selection);
+        prepared = selection;
     }
 
-    private void takeSnapshot(String namespace) throws IOException {
-        Watcher whileApiResponds = reader::cached;
-        jobs.awaitIdle(namespace, whileApiResponds);
-        Job job = Job.snapshot(namespace, catalog.index().newName(namespace, Instant.now()), Snapshot.Trigger.TRANSFER);
-        String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
-        try {
-            jobs.awaitSuccess(id, namespace, whileApiResponds);
-        } catch (RefusedException e) {
-            if (!SnapshotRefusals.isFinal(e)) {
-                throw e;
-            }
-            throw new RefusedException(
-                    SnapshotRefusals.FAILED,
-                    "Cannot take a snapshot of " + namespace + ". " + e.detail()
-                            + ". To back up the site without it, exclude the namespace from snapshots",
-                    e);
-        }
-    }
-
-    /** Copies the newest snapshot of each volume to this host. */
-    private List<Snapshot> fetchNewest() throws IOException {
-        List<Snapshot> newest = new ArrayList<>();
-        SnapshotIndex index = catalog.index();
-        for (Source volume : volumes()) {
-            Snapshot snapshot = index.newest(volume)
-                    .orElseThrow(() -> new RefusedException(
-                            SnapshotRefusals.FAILED, volume.claim() + " was created during the backup"));
-            requireNoChangeSince(snapshot.time());
+    /** Copies the selected snapshots to this host. */
+    private List<Snapshot> fetch(BackupSelection selection) throws IOException {
+        List<Snapshot> snapshots = selection.snapshots();
+        requireNoChangeSince(selection.started());
+        for (Snapshot snapshot : snapshots) {
             catalog.addHolder(snapshot.number(), group.view().self());
             replicator.copy(catalog.get(snapshot.number()));
-            newest.add(snapshot);
         }
-        return newest;
+        return snapshots;
     }
 
     /**
@@ -190,15 +146,16 @@ public final class SnapshotBackupPart implements BackupPart {
 
     @Override
     public void write(Path directory, Archive archive) throws IOException {
-        if (reader.hasCluster()) {
-            archive.add(INDEX, Json.bytes(local.use(store -> writeChunks(store, fetchNewest(), archive))));
+        BackupSelection selection = Objects.requireNonNull(prepared, "the backup has not been prepared");
+        // An empty index makes a restore forget the snapshots that the backup omits.
+        if (!selection.snapshots().isEmpty() || !catalog.index().all().isEmpty()) {
+            List<Snapshot> written = local.use(store -> {
+                List<Snapshot> snapshots = fetch(selection);
+                ChunkFiles.write(store, snapshots.stream().map(Snapshot::root).toList(), archive);
+                return snapshots;
+            });
+            archive.add(INDEX, Json.bytes(written));
         }
-    }
-
-    private static List<Snapshot> writeChunks(ChunkStore store, List<Snapshot> all, Archive archive)
-            throws IOException {
-        ChunkFiles.write(store, all.stream().map(Snapshot::root).toList(), archive);
-        return all;
     }
 
     @Override

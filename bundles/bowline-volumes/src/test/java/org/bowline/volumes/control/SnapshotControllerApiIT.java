@@ -42,8 +42,8 @@ class SnapshotControllerApiIT extends VolumeScenario {
     }
 
     private SnapshotBackupPart backupPart() {
-        SnapshotBackupPart part =
-                new SnapshotBackupPart(a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator);
+        SnapshotBackupPart part = new SnapshotBackupPart(
+                a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator, a.snapshotter);
         resources.push(part::close);
         return part;
     }
@@ -277,12 +277,7 @@ class SnapshotControllerApiIT extends VolumeScenario {
         assertRefused(SnapshotRefusals.BUSY, backupPart()::prepareBackup);
     }
 
-    @Test
-    void theVolumesOfASiteBackupAreImportedAndRestored() throws Exception {
-        a.startController();
-        Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
-        SnapshotBackupPart part = backupPart();
-        part.prepareBackup();
+    private static void write(SnapshotBackupPart part, Path unpacked) throws IOException {
         part.write(unpacked, new BackupPart.Archive() {
             @Override
             public void copy(String path) {
@@ -295,6 +290,35 @@ class SnapshotControllerApiIT extends VolumeScenario {
                 Files.write(unpacked.resolve(path), bytes);
             }
         });
+    }
+
+    @Test
+    void aVolumeThatIsMovedOrCreatedBetweenThePartsOfABackupIsDetected() throws Exception {
+        a.startRunner();
+        SnapshotBackupPart part = backupPart();
+        part.prepareBackup();
+        start(Job.Type.MOVE, "");
+        awaitSuccess();
+        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
+
+        part.prepareBackup();
+        createVolume("late");
+        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
+    }
+
+    @Test
+    void theVolumesOfASiteBackupAreImportedAndRestored() throws Exception {
+        Source unused = createVolume("unused");
+        Files.writeString(rows(unused), "kept");
+        api.persistentVolumeClaims().inNamespace(namespace).withName("unused").delete();
+        SERVER.awaitState(state -> state.claims().get(namespace, "unused").isEmpty());
+        a.startController();
+        Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
+        SnapshotBackupPart part = backupPart();
+        part.prepareBackup();
+        driver.setCacheAge(Duration.ofHours(1));
+        write(part, unpacked);
+        driver.setCacheAge(Duration.ZERO);
         part.close();
         part.prepareRestore(unpacked, a.id);
         powerOff(b);
@@ -311,6 +335,10 @@ class SnapshotControllerApiIT extends VolumeScenario {
         awaitSuccess();
         assertThat(current().host()).isEqualTo(a.id);
         assertThat(rows(current())).hasContent("first");
+        Source restored = await().until(
+                        () -> a.records.get(unused.claim()).orElseThrow().source(),
+                        one -> one.host().equals(a.id));
+        assertThat(rows(restored)).hasContent("kept");
     }
 
     @Test

@@ -1,0 +1,168 @@
+package org.bowline.volumes.control;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.base.operation.Run;
+import org.bowline.volumes.control.VolumeIndex.Fault;
+import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotRefusals;
+
+/**
+ * The volumes of one site backup: each claim's current one, even if no claim or cluster exists. The claims' records,
+ * etcd and the snapshots are saved at different moments, so they match only if no volume was switched in between.
+ */
+public final class BackupSelection {
+    private static final String EXCLUDE = ". To back up the site without it, exclude the namespace from snapshots";
+
+    private final ClusterReader reader;
+    private final Jobs jobs;
+    private final SnapshotCatalog catalog;
+    private final Instant started = Instant.now();
+    private final Set<String> earlierJobs;
+    private final ClusterVolumes cluster;
+    private final List<Volume> volumes;
+
+    /** Blocks on the API server, if there is a cluster. */
+    public BackupSelection(ClusterReader reader, Jobs jobs, SnapshotCatalog catalog) throws IOException {
+        this.reader = reader;
+        this.jobs = jobs;
+        this.catalog = catalog;
+        earlierJobs = jobs.all().stream().filter(Run::finished).map(Run::id).collect(Collectors.toSet());
+        cluster = reader.hasCluster() ? reader.live() : reader.afterDeletion();
+        volumes = select(cluster.volumes());
+        requireNoJob();
+    }
+
+    private List<Volume> select(VolumeIndex index) {
+        return index.all().stream()
+                .filter(volume -> volume.isCurrent()
+                        && !cluster.policy().excludes(volume.source().namespace()))
+                .toList();
+    }
+
+    public Instant started() {
+        return started;
+    }
+
+    /** Blocks until every volume has a snapshot of its present state. */
+    public void takeSnapshots(Snapshotter snapshotter) throws IOException {
+        for (Volume volume : volumes) {
+            requireAvailable(volume);
+        }
+        for (String namespace :
+                cluster.covered().stream().map(Source::namespace).distinct().toList()) {
+            takeInUse(namespace);
+        }
+        for (Volume volume : volumes) {
+            if (!volume.isBound() && isReadable(volume)) {
+                Source source = volume.source();
+                snapshotter.take(List.of(source), newName(source.namespace()), Trigger.RELEASED, () -> {});
+            }
+        }
+    }
+
+    private boolean isReadable(Volume volume) {
+        return volume.fault() == Fault.NONE
+                && cluster.copies().isReachable(volume.source().host())
+                && !cluster.snapshots().newestIs(volume.source(), Trigger.BACKUP);
+    }
+
+    /** An unused volume does not change, so its last snapshot can stand in for it. */
+    private void requireAvailable(Volume volume) throws IOException {
+        Source source = volume.source();
+        boolean hasLastState = !volume.isBound()
+                && volume.fault() != Fault.SUPERSEDED
+                && (cluster.snapshots().newestIs(source, Trigger.RELEASED)
+                        || cluster.snapshots().newestIs(source, Trigger.BACKUP));
+        if (!isReadable(volume) && !hasLastState) {
+            boolean mayReturn = volume.fault() == Fault.NONE && !cluster.isGone(source.host());
+            throw new RefusedException(
+                    mayReturn ? SnapshotRefusals.AGENT_DOWN : SnapshotRefusals.FAILED,
+                    "The volume of %s on %s is unavailable".formatted(source.claim(), cluster.name(source.host()))
+                            + EXCLUDE);
+        }
+    }
+
+    private String newName(String namespace) {
+        return catalog.index().newName(namespace, Instant.now());
+    }
+
+    private void takeInUse(String namespace) throws IOException {
+        jobs.awaitIdle(namespace, reader::cached);
+        Job job = Job.snapshot(namespace, newName(namespace), Trigger.TRANSFER);
+        String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
+        try {
+            jobs.awaitSuccess(id, namespace, reader::cached);
+        } catch (RefusedException e) {
+            if (!SnapshotRefusals.isFinal(e)) {
+                throw e;
+            }
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED, "Cannot take a snapshot of " + namespace + ". " + e.detail() + EXCLUDE, e);
+        }
+        for (Source source : cluster.volumes().bound(namespace)) {
+            if (catalog.index()
+                    .newest(source)
+                    .map(Snapshot::number)
+                    .equals(cluster.snapshots().newest(source).map(Snapshot::number))) {
+                throw changed(source); // the job skips a volume whose claim has been deleted
+            }
+        }
+    }
+
+    /**
+     * Returns the newest snapshot of each volume. Needs no API server.
+     *
+     * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased
+     */
+    public List<Snapshot> snapshots() throws RefusedException {
+        requireNoJob();
+        requireSameVolumes();
+        List<Snapshot> newest = new ArrayList<>();
+        for (Volume volume : volumes) {
+            newest.add(catalog.index().newest(volume.source()).orElseThrow(() -> changed(volume.source())));
+        }
+        return newest;
+    }
+
+    /** Even a cancelled job counts, because it would continue in the restored site. */
+    private void requireNoJob() throws RefusedException {
+        for (Run<Job> run : jobs.all()) {
+            if (run.state().type() != Job.Type.SNAPSHOT && !earlierJobs.contains(run.id())) {
+                throw new RefusedException(SnapshotRefusals.BUSY, run.state().title());
+            }
+        }
+    }
+
+    private void requireSameVolumes() throws RefusedException {
+        Set<Source> current =
+                select(reader.recorded()).stream().map(Volume::source).collect(Collectors.toCollection(HashSet::new));
+        for (Volume volume : volumes) {
+            if (!current.remove(volume.source())) {
+                throw changed(volume.source());
+            }
+        }
+        if (!current.isEmpty()) {
+            throw changed(current.iterator().next());
+        }
+    }
+
+    private static RefusedException changed(Source volume) {
+        return new RefusedException(
+                SnapshotRefusals.BUSY,
+                "The volume of " + volume.claim() + " was created, replaced or deleted during the backup");
+    }
+}
