@@ -18,6 +18,11 @@ final class Steps implements InvocationInterceptor {
         this.diagnostics = diagnostics;
     }
 
+    /** Lets the next test run even if an earlier one has failed. */
+    void resume() {
+        failed = false;
+    }
+
     @Override
     public void interceptTestMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)

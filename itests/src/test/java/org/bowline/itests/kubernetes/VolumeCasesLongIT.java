@@ -1,0 +1,284 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** Combinations of operations that could lose data. Each test can run alone; those that shrink the site come last. */
+class VolumeCasesLongIT extends RowsScenario {
+    private static final String ROOT = "/var/lib/bowline-volumes";
+
+    @Test
+    @Order(1)
+    void aSnapshotIsReadBesideTheLiveVolume() throws Exception {
+        begin("beside", edge(2));
+        String name = snapshot(namespace);
+        write("two");
+        String pod = podUid();
+
+        assertThat(shell(0, "volume:files beside " + name)).contains("rows");
+        assertThat(shell(0, "volume:extract beside " + name + " /rows")).isEqualTo("one\n");
+        shell(0, "volume:restore beside/data -y --as copy --node edge-2 --snapshot " + name);
+
+        assertThat(get("pvc copy -n beside").at("/status/phase").asText()).isEqualTo("Bound");
+        assertThat(site.on(edge(2), "cat " + site.volumePath("beside/copy") + "/rows")
+                        .lines())
+                .containsExactly("one");
+        assertThat(rows()).containsExactly("one", "two");
+        assertThat(podUid()).isEqualTo(pod);
+    }
+
+    @Test
+    @Order(2)
+    void anEmptyVolumeDoesNotExpireTheDataThatItReplaced() throws Exception {
+        configure("keepHourly", 0);
+        configure("keepDaily", 0);
+        begin("retention", edge(2));
+        kubectl("delete -n retention statefulset/rows pvc/data");
+        deploy(namespace, edge(2));
+        awaitRows("one");
+        String old = volume();
+
+        shell(0, "volume:reset retention/data -y");
+        assertThat(rows()).isEmpty();
+        String last = awaitLastSnapshot(old);
+        shell(0, "volume:delete " + old + " --confirm retention/data");
+        for (int count = 0; count < 5; count++) {
+            snapshot(namespace);
+        }
+
+        shell(0, "volume:restore retention -y --snapshot " + last);
+        assertThat(rows()).containsExactly("one");
+    }
+
+    @Test
+    @Order(3)
+    void aQuotaIsFoundBeforeTheClaimIsDeleted() throws Exception {
+        begin("limited", edge(2));
+        String name = snapshot(namespace);
+        String pod = podUid();
+
+        for (String limit : List.of("requests.storage=1Mi", "persistentvolumeclaims=0")) {
+            kubectl("create quota tight -n limited --hard=" + limit);
+            eventually(() ->
+                    assertThat(get("quota tight -n limited").at("/status/used")).isNotEmpty());
+            assertThat(shell(REFUSED, "volume:restore limited -y --snapshot " + name))
+                    .contains("tight");
+            assertThat(shell(REFUSED, "volume:move limited -y")).contains("tight");
+            kubectl("delete quota tight -n limited");
+        }
+
+        assertThat(podUid()).isEqualTo(pod);
+    }
+
+    @Test
+    @Order(4)
+    void aVolumeMovesOnlyToANodeThatCanRunItsPod() throws Exception {
+        begin("placed", edge(1));
+        kubectl("cordon edge-2");
+        cleanups.push(() -> kubectl("uncordon edge-2"));
+        kubectl("taint node edge-3 reserved:NoSchedule");
+        cleanups.push(() -> kubectl("taint node edge-3 reserved-"));
+        assertThat(shell(REFUSED, "volume:move placed -y")).contains("cordoned", "reserved");
+
+        kubectl("uncordon edge-2");
+        shell(0, "volume:move placed -y");
+
+        assertThat(rows()).containsExactly("one");
+        assertThat(site.volumeHost(claim())).isSameAs(edge(2));
+    }
+
+    @Test
+    @Order(5)
+    void aBusyVolumeMovesDespiteThePauseLimit() throws Exception {
+        configure("maxPauseSeconds", 1);
+        begin("busy", edge(1));
+        String fill = "dd if=/dev/urandom of=/data/big bs=1M count=300 conv=notrunc";
+        inPod(fill + "; while :; do " + fill + "; done </dev/null >/dev/null 2>&1 &");
+        cleanups.push(() -> kubectl("delete statefulset rows -n busy"));
+
+        shell(0, "volume:move busy -y --node edge-2");
+
+        assertThat(rows()).containsExactly("one");
+        assertThat(inPod("stat -c %s /data/big").strip()).isEqualTo(Integer.toString(300 << 20));
+    }
+
+    @Test
+    @Order(6)
+    void restoredDataGetsThePasswordThatItWasWrittenWith() throws Exception {
+        Path chart = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/vault");
+        site.helm(
+                "package",
+                chart.toString(),
+                "--destination",
+                site.lab().directory().toString());
+        site.upload(site.lab().directory().resolve("vault-1.0.0.tgz"));
+        namespace = "vault";
+        shell(0, "app:install vault -y");
+        write("one");
+        String password = inPod("printenv PASSWORD");
+        String restore = "volume:restore vault -y --snapshot " + snapshot(namespace);
+
+        for (List<String> commands :
+                List.of(List.of("app:install vault -y", restore), List.of(restore, "app:install vault -y"))) {
+            shell(0, "app:uninstall vault --delete-volume data -y");
+            for (String command : commands) {
+                shell(0, command);
+            }
+            assertThat(rows()).containsExactly("one");
+            assertThat(inPod("printenv PASSWORD")).isEqualTo(password);
+        }
+    }
+
+    @Test
+    @Order(7)
+    void ephemeralVolumesAreDeletedWithTheirPods() throws Exception {
+        apply("ephemeral.yaml", Map.of());
+        kubectl("wait job/scratch --for=condition=Complete --timeout=180s");
+        assertThat(scratchFiles()).hasSize(2);
+
+        kubectl("delete job scratch");
+
+        eventually(() -> assertThat(scratchFiles()).isEmpty());
+        eventually(() -> assertThat(kubectl("get pv") + rest().get("/volumes")).doesNotContain("scratch"));
+    }
+
+    private List<String> scratchFiles() throws IOException {
+        List<String> files = new ArrayList<>();
+        for (Agent agent : site.agents()) {
+            files.addAll(site.on(agent, "[ ! -d %1$s ] || find %1$s -name scratch".formatted(ROOT))
+                    .lines()
+                    .toList());
+        }
+        return files;
+    }
+
+    @Test
+    @Order(8)
+    void claimsKeepTheirCurrentVolumesAfterAnEtcdRestore() throws Exception {
+        begin("moved", edge(1));
+        begin("restored", edge(2));
+        String etcd =
+                rest().post("/kubernetes/snapshots", Map.of()).path("name").asText();
+        shell(0, "volume:restore restored -y --snapshot " + snapshot(namespace));
+        write("two");
+        namespace = "moved";
+        shell(0, "volume:move moved -y --node edge-2");
+        write("two");
+
+        Map<String, String> request = Map.of("snapshot", etcd, "confirm", "edge");
+        awaitOperation(
+                rest().post("/kubernetes/recover", request).required("id").asText(), "completed");
+
+        for (String name : List.of("moved", "restored")) {
+            namespace = name;
+            awaitRows("one", "two");
+            assertThat(get("pvc data -n " + name).at("/spec/volumeName").asText())
+                    .isEqualTo(volume());
+        }
+    }
+
+    @Test
+    @Order(9)
+    void aLostHostIsReplacedOnceAndItsLaterOfferNamesTheLoss() throws Exception {
+        begin("lost", edge(3));
+        snapshot(namespace);
+        write("late");
+        String old = volume();
+        site.powerOff(edge(3));
+        try {
+            eventually(() -> shell(0, "volume:restore lost --node edge-2 --dry-run"));
+            shell(0, "volume:restore lost --node edge-2 -y");
+            write("two");
+
+            assertThat(shell(REFUSED, "volume:restore lost -y")).contains("--snapshot");
+            assertThat(shell(REFUSED, "volume:restore lost/data -y --node edge-1"))
+                    .contains("--snapshot");
+            assertThat(rows()).containsExactly("one", "two");
+        } finally {
+            site.powerOn(edge(3));
+        }
+
+        assertThat(shell(0, "volume:restore lost -y --snapshot " + awaitLastSnapshot(old)))
+                .contains("Everything written to the current volume");
+        assertThat(rows()).containsExactly("one", "late");
+    }
+
+    private String awaitLastSnapshot(String volume) {
+        List<String> names = new ArrayList<>();
+        eventually(() -> {
+            for (JsonNode row : rest().get("/volumes/snapshots").path("items")) {
+                if (row.path("volume").asText().equals(volume)
+                        && row.path("trigger").asText().equals("released")
+                        && !row.path("copies").isEmpty()) {
+                    names.add(row.path("name").asText());
+                }
+            }
+            assertThat(names).as("the last snapshot of %s", volume).isNotEmpty();
+        });
+        return names.get(0);
+    }
+
+    @Test
+    @Order(10)
+    void aNodeLeavesOnlyWithoutItsVolumes() throws Exception {
+        begin("leaving", edge(3));
+        inPod("head -c 20000000 /dev/urandom >/data/big");
+        snapshot(namespace);
+        write("two");
+        String pod = podUid();
+        for (Agent other : List.of(edge(1), edge(2))) {
+            site.on(other, "mkdir -p %1$s/staging; mount -t tmpfs -o size=1m small %1$s/staging".formatted(ROOT));
+            cleanups.push(() -> site.on(other, "umount " + ROOT + "/staging"));
+        }
+        eventually(() ->
+                assertThat(shell(REFUSED, "cluster:remove edge-3 --dry-run")).contains(claim()));
+        assertThat(podUid()).isEqualTo(pod);
+        cleanUp();
+
+        submit("DELETE", "/cluster/nodes/" + id(edge(3)), Map.of());
+        site.killAgent(edge(1));
+        site.startAgent(edge(1));
+
+        eventually(() -> assertThat(rest().get("/cluster").at("/cluster/nodes")).hasSize(2));
+        awaitRows("one", "two");
+        assertThat(site.volumeHost(claim())).isNotSameAs(edge(3));
+    }
+
+    @Test
+    @Order(11)
+    void theDataOfADeletedClusterIsSnapshottedBackedUpAndAdopted() throws Exception {
+        begin("adopted", edge(2));
+        String volume = volume();
+
+        shell(0, "cluster:delete --wait 300 -y");
+
+        assertThat(shell(0, "volume:extract adopted " + awaitLastSnapshot(volume) + " /rows"))
+                .isEqualTo("one\n");
+        assertThat(rowsInBackup()).hasContent("one");
+        createCluster(edge(2));
+        deploy(namespace, edge(2));
+        awaitRows("one");
+        assertThat(volume()).isEqualTo(volume);
+    }
+
+    /** Backs up the site, and extracts the file without an agent. */
+    private Path rowsInBackup() throws Exception {
+        Path key = save("site.key", shell(edge(1), "site:backup-key"));
+        Path backup = key.resolveSibling("site.age");
+        Path rows = key.resolveSibling("rows");
+        shell(0, "site:backup-key --activate", Files.readString(key));
+        shell(0, "site:backup -o " + backup);
+        shell(edge(1), "backup extract %s --key %s %s /rows -o %s".formatted(backup, key, claim(), rows));
+        return rows;
+    }
+}
