@@ -40,7 +40,10 @@ public final class BackupSelection {
         this.reader = reader;
         this.jobs = jobs;
         this.catalog = catalog;
-        earlierJobs = jobs.all().stream().filter(Run::finished).map(Run::id).collect(Collectors.toSet());
+        earlierJobs = jobs.all().stream()
+                .filter(run -> run.finished() || run.state().hasSwitched())
+                .map(Run::id)
+                .collect(Collectors.toSet());
         cluster = reader.hasCluster() ? reader.live() : reader.afterDeletion();
         volumes = select(cluster.volumes());
         requireNoJob();
