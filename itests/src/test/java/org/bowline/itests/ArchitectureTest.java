@@ -195,8 +195,8 @@ class ArchitectureTest {
     /** A second writer would need its own rule for which volume is current. Other modules read the cache. */
     @Test
     void onlyTheVolumesModuleWritesPersistentVolumes() throws IOException {
-        Pattern access = Pattern.compile(
-                "persistentVolumes\\(\\)|model\\.PersistentVolume(Builder)?;|kind: PersistentVolume\\b");
+        Pattern access =
+                Pattern.compile("persistentVolumes\\(\\)|PersistentVolume(Builder|\\.class)|kind: PersistentVolume\\b");
         Set<String> modules = new TreeSet<>();
         for (Path bundle : bundles()) {
             for (Path file : files(bundle.resolve("src/main").toString(), ".java", ".yaml")) {
