@@ -178,7 +178,7 @@ function VolumeActions({ page, volume }: { page: Page; volume: Volume }) {
     </Button>
   );
   return (
-    <>
+    <div style={{ display: 'flex', flexWrap: 'wrap', gap: '6px', minWidth: '12rem' }}>
       {inUse ? (
         <Button label={`Snapshot ${claim}`} busy={busy} reason={notOperator} onClick={take}>
           Snapshot
@@ -192,8 +192,9 @@ function VolumeActions({ page, volume }: { page: Page; volume: Volume }) {
         >
           Restore
         </Button>
-      )}{' '}
-      {isCurrent(volume) && button('Move')} {isCurrent(volume) && button('Reset')}{' '}
+      )}
+      {isCurrent(volume) && button('Move')}
+      {isCurrent(volume) && button('Reset')}
       {!inUse && (
         <DialogButton
           label={`Delete the volume of ${claim} on ${volume.hostName}`}
@@ -213,7 +214,7 @@ function VolumeActions({ page, volume }: { page: Page; volume: Volume }) {
         </DialogButton>
       )}
       <ProblemNotice problem={failed} />
-    </>
+    </div>
   );
 }
 

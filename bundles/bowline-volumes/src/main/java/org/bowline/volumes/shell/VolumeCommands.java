@@ -85,11 +85,11 @@ public final class VolumeCommands {
                                     .filter(bytes -> bytes > 0)
                                     .map(CommandOutput::size))
                     .column("state", VolumeStatus::state)
+                    .column("snapshot", one -> one.newest().map(SnapshotRow::name))
                     .column("age", one -> one.newest().map(row -> Snapshot.describeAge(row.time(), Instant.now())))
                     .column("copies", one -> one.newest().map(SnapshotRow::copies))
                     .wide("verified", one -> one.newest().flatMap(SnapshotRow::verified))
-                    .column("volume", VolumeStatus::volume)
-                    .wide("snapshot", one -> one.newest().map(SnapshotRow::name));
+                    .column("volume", VolumeStatus::volume);
             print(out, volumes, table, volumes.items(), "There are no volumes.");
             if (isHumanReadable()) {
                 for (VolumeStatus volume : volumes.items()) {

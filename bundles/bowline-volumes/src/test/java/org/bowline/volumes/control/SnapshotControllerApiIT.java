@@ -71,14 +71,14 @@ class SnapshotControllerApiIT extends VolumeScenario {
     @Test
     void aShorterIntervalAppliesAtOnceAndAFailureIsReported() throws Exception {
         addSnapshot(snapshot("first"), "old", MANUAL, Duration.ofMinutes(2));
-        FileTree.delete(rows(original).getParent());
+        Files.createDirectories(rows(original).resolveSibling("d/".repeat(200)));
         a.startController();
         await().until(a.jobs.voters()::isFirst);
 
         site.set("intervalMinutes", "1");
 
         await().until(this::states, List.of(State.DEGRADED)::equals);
-        assertThat(a.monitor.problems().get(0).reason().detail()).contains("does not exist");
+        assertThat(a.monitor.problems().get(0).reason().detail()).contains("levels");
     }
 
     @Test

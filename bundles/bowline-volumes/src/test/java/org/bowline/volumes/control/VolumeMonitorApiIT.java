@@ -8,15 +8,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.TestServices;
 import org.bowline.volumes.SnapshotRow;
 import org.bowline.volumes.VolumeStatus;
+import org.bowline.volumes.shell.VolumeCommands;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,24 @@ class VolumeMonitorApiIT extends VolumeScenario {
         driver.setCacheAge(Duration.ZERO);
         claim().delete();
         await().until(() -> !gauges().containsKey("bowline_volume_protected"));
+    }
+
+    @Test
+    void anUnusedVolumeIsErasedOnlyByNamingItsClaim() throws Exception {
+        CommandRunner shell = new CommandRunner(List.of(VolumeCommands.Delete.class), a.eraser);
+        String id = original.volume();
+        claim().delete();
+        await().until(() -> status(id).state() == VolumeStatus.State.UNUSED);
+
+        shell.run("volume:delete", id, "-y");
+        shell.run("volume:delete", id, "--confirm", "data");
+        shell.run("volume:delete", id, "--confirm", original.claim(), "--dry-run");
+        assertThat(rows(original)).hasContent("first");
+
+        assertThat(shell.run("volume:delete", id, "--confirm", original.claim()).out())
+                .contains("Erased");
+        assertThat(rows(original)).doesNotExist();
+        await().until(() -> a.monitor.volumes().items().isEmpty());
     }
 
     private VolumeStatus status(String id) throws IOException {
