@@ -1,6 +1,7 @@
 package org.bowline.volumes.control;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -42,8 +44,27 @@ public final class NodeEvacuation implements ClusterStorage {
 
     @Override
     public Plan planEvacuation(HostId host, Optional<HostId> successor) throws IOException {
-        DepartureRules rules = new DepartureRules(reader.withoutCluster());
-        return rules.evacuation(host).build();
+        ClusterVolumes cluster = reader.withoutCluster();
+        DepartureRules rules = new DepartureRules(cluster);
+        Plan.Builder plan = rules.evacuation(host);
+        if (rules.toMove(Set.of(host)).isEmpty()) {
+            return plan.build();
+        }
+        // The volumes of other departing nodes need the same space.
+        Set<HostId> hosts = new HashSet<>(cluster.leaving());
+        hosts.retainAll(cluster.copies().reports().keySet());
+        hosts.add(host);
+        try {
+            replacements.checkEvacuation(hosts, rules.toMove(hosts)::contains);
+        } catch (RefusedException e) {
+            if (successor.isPresent() && e.reason().is(SnapshotRefusals.NO_NODE)) {
+                plan.warning("%s. The removal waits until %s can take the volumes"
+                        .formatted(e.detail(), cluster.name(successor.get())));
+            } else {
+                plan.missing(cluster.name(host), e.reason()).warning(LEAVE_BEHIND);
+            }
+        }
+        return plan.build();
     }
 
     @Override
@@ -63,8 +84,7 @@ public final class NodeEvacuation implements ClusterStorage {
         ClusterVolumes cluster = reader.live();
         List<Source> moving = new DepartureRules(cluster).toMove(Set.of(host));
         if (!moving.isEmpty() && !cluster.copies().isReachable(host)) {
-            throw new IOException("Waiting for the volumes module on " + cluster.name(host)
-                    + ". If the host is lost for good, remove the node again");
+            throw unreachable(cluster.name(host));
         }
         if (!moving.isEmpty()) {
             String namespace = moving.get(0).namespace();
@@ -80,10 +100,18 @@ public final class NodeEvacuation implements ClusterStorage {
             if (noOtherCopy
                     && mayHaveCopy
                     && !cluster.policy().excludes(snapshot.source().namespace())) {
+                if (!cluster.copies().isReachable(host)) {
+                    throw unreachable(cluster.name(host));
+                }
                 throw new IOException("Waiting for another node to copy the snapshot %s of %s"
                         .formatted(snapshot.name(), snapshot.source().claim()));
             }
         }
+    }
+
+    private static IOException unreachable(String host) {
+        return new IOException(
+                "Waiting for the volumes module on " + host + ". If the host is lost for good, remove the node again");
     }
 
     private void requireNoJob(HostId host) throws IOException {

@@ -1,19 +1,74 @@
 package org.bowline.volumes.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Reason;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.group.Commit;
+import org.bowline.testkit.TestIdentity;
 import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.state.SnapshotRefusals;
 import org.junit.jupiter.api.Test;
 
 /** Tests what happens to volumes when their host leaves the cluster. */
 class DepartureApiIT extends VolumeScenario {
+    private NodeEvacuation evacuation() {
+        return new NodeEvacuation(a.reader, a.jobs, a.replacements);
+    }
+
+    @Test
+    void aRemovalIsRefusedIfNoNodeCanTakeTheVolumesUnlessANewOneJoins() throws Exception {
+        assertThat(evacuation().planEvacuation(b.id, Optional.empty()).refused())
+                .isEmpty();
+
+        site.setLeaving(Set.of(a.id, c.id));
+
+        assertThat(evacuation().planEvacuation(b.id, Optional.empty()).refused())
+                .map(Reason::refusal)
+                .hasValue(SnapshotRefusals.NO_NODE);
+        assertThat(evacuation()
+                        .planEvacuation(b.id, Optional.of(new TestIdentity().id()))
+                        .refused())
+                .isEmpty();
+        assertThat(a.jobs.history(namespace)).isEmpty();
+    }
+
+    @Test
+    void aVolumeWithoutAClaimMovesToo() throws Exception {
+        claim().delete();
+        SERVER.awaitState(state -> state.claims().get(namespace, "data").isEmpty());
+        site.setLeaving(Set.of(b.id));
+
+        assertThatIOException().isThrownBy(() -> evacuation().evacuate(b.id)).withMessageContaining("Moving");
+        assertThat(finish()).isEmpty();
+
+        Snapshot.Source moved = a.records.get(original.claim()).orElseThrow().source();
+        assertThat(moved.host()).isNotEqualTo(b.id);
+        assertThat(rows(moved)).hasContent("first");
+        a.startController();
+        await().ignoreException(IOException.class)
+                .untilAsserted(() -> evacuation().evacuate(b.id));
+    }
+
+    @Test
+    void aNodeThatIsLostDuringItsRemovalIsWaitedFor() throws Exception {
+        site.setLeaving(Set.of(b.id));
+        powerOff(b);
+
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().evacuate(b.id))
+                .withMessageContaining("remove the node again");
+    }
+
     @Test
     void aDeletedClusterGetsItsLastSnapshotAfterThePodsHaveStopped() throws Exception {
         snapshot("earlier");
