@@ -232,7 +232,8 @@ final class Scheduling {
                 .get(other.namespace())
                 .map(found -> found.getMetadata().getLabels())
                 .orElse(Map.of());
-        boolean inScope = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null
+        boolean ownNamespace = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
+        boolean inScope = ownNamespace
                 ? other.namespace().equals(owner.namespace())
                 : term.getNamespaces().contains(other.namespace()) || matches(term.getNamespaceSelector(), labels);
         return inScope && matches(term.getLabelSelector(), other.labels());

@@ -186,13 +186,15 @@ class SnapshotControllerApiIT extends VolumeScenario {
                 a.jobs);
         assertThat(shell.run("volume:snapshot", namespace).out()).contains("Took the snapshot");
         Files.writeString(rows(original), "second");
-        CommandRunner.Result restored = shell.run("volume:restore", namespace, "-y");
+        assertThat(shell.run("volume:restore", namespace, "-y").error()).contains("--snapshot");
+        String name = a.snapshots.list(namespace).get(0).name();
+        CommandRunner.Result restored = shell.run("volume:restore", namespace, "-y", "--snapshot", name);
         assertThat(restored.out() + restored.error()).contains("loses the changes since", "completed");
         await().until(this::states, List.of(State.PROTECTED, State.REPLACED)::equals);
         String offer = await().until(() -> a.monitor.volumes().items().get(1).newest(), Optional::isPresent)
                 .orElseThrow()
                 .name();
-        assertThat(shell.run("volume:list").out()).contains(offer);
+        assertThat(shell.run("volume:list", "-o", "wide").out()).contains(offer);
 
         assertThat(shell.run("volume:restore", namespace, "-y", "--snapshot", offer)
                         .code())
