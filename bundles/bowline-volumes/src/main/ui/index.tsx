@@ -53,6 +53,7 @@ const TRIGGERS: Record<SnapshotRow['trigger'], string> = {
   manual: 'Manual',
   'before-upgrade': 'Before an upgrade',
   transfer: 'For a restore, move or backup',
+  precopy: 'First copy for a move',
   backup: 'From a site backup',
   released: 'Last state of a volume',
   recovered: 'Recovered after a takeover',
