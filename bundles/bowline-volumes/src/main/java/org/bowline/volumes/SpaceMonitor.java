@@ -100,7 +100,7 @@ public final class SpaceMonitor implements SiteCheck {
     private static Reason stopped(String name, String id, String host) {
         return new Reason(
                 "The volume %s was filling the disk of %s, so its pods have been stopped".formatted(name, host),
-                "Free space on %s, delete files in %s, or restore the volume on another node. When there is room, the pods start again after a delay."
+                "Free space on %s, delete files in %s, or restore the volume on another node. When there is free space, the pods start again after a delay."
                         .formatted(host, LocalVolumes.mountPath(id)));
     }
 

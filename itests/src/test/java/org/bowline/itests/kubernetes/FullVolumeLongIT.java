@@ -79,7 +79,7 @@ class FullVolumeLongIT extends ApplicationScenario {
 
     @Test
     @Order(2)
-    void aWriterStaysStoppedAcrossAnAgentRestartUntilThereIsRoom() throws Exception {
+    void aWriterStaysStoppedAcrossAnAgentRestartUntilSpaceIsFree() throws Exception {
         List<String> others = containers("guestbook");
 
         assertThatIOException()

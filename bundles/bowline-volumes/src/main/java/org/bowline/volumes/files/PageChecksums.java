@@ -36,7 +36,7 @@ public final class PageChecksums {
     }
 
     /** Forgets a block that has been overwritten, if its successor would not fit otherwise. */
-    void makeRoom(Block overwritten) {
+    void forgetIfFull(Block overwritten) {
         if (byChunk.size() >= MAX_BLOCKS) {
             byChunk.remove(ByteBuffer.wrap(overwritten.hash()));
         }

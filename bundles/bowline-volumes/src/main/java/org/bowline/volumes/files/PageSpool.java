@@ -102,7 +102,7 @@ final class PageSpool implements Closeable {
                 }
             }
         }
-        checksums.makeRoom(patch);
+        checksums.forgetIfFull(patch);
     }
 
     private static ByteBuffer firstPage(ByteBuffer data, int pages) {

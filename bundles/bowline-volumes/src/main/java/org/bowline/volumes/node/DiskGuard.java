@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stops the pods of a volume that is filling this host's disk, before the kubelet evicts all others, and lets them
- * start again when there is room. It needs neither the Kubernetes API, a leader nor disk space.
+ * start again when there is free space. It needs neither the Kubernetes API, a leader nor disk space.
  *
  * <p>All state is confined to its thread, {@code bowline-volumes-guard}.
  */
@@ -170,16 +170,16 @@ public final class DiskGuard {
 
     private void enforce(String id, Disk disk) {
         Sample sample = samples.get(id);
-        boolean hasRoom = sample != null && limits.stream().allMatch(limit -> limit.hasRoom(disk, sample));
+        boolean canGrow = sample != null && limits.stream().allMatch(limit -> limit.canGrow(disk, sample));
         try {
-            if (hasRoom && hasPassed(Objects.requireNonNull(stoppedUntil.get(id)))) {
+            if (canGrow && hasPassed(Objects.requireNonNull(stoppedUntil.get(id)))) {
                 PodCgroups.allow(id);
                 stoppedUntil.remove(id);
-                LOG.info("The volume {} has room again, so its pods may start", id);
+                LOG.info("The volume {} has free space again, so its pods may start", id);
                 return;
             }
             PodCgroups.stop(id);
-            if (!hasRoom && unreleased.contains(id) && Preallocation.release(local.data(id))) {
+            if (!canGrow && unreleased.contains(id) && Preallocation.release(local.data(id))) {
                 unreleased.remove(id);
             }
         } catch (IOException e) {

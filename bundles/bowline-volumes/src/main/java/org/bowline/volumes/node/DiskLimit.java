@@ -13,13 +13,13 @@ import org.bowline.volumes.files.DiskUsage.Disk;
 final class DiskLimit {
     private static final long GIB = 1L << 30;
 
-    /** Each resource has a floor that must stay free, and is low within a margin above that floor. */
+    /** Each resource has a minimum that must stay free, and is low within a margin above that minimum. */
     enum Resource {
-        /** The space beyond a claim's size. The floor is the reserve below which no volume gets snapshots. */
+        /** The space beyond a claim's size. The minimum is the reserve below which no volume gets snapshots. */
         EXCESS,
-        /** The floor is the kubelet's threshold for evicting pods. */
+        /** The minimum is the kubelet's threshold for evicting pods. */
         SPACE,
-        /** The floor is the kubelet's threshold for evicting pods. */
+        /** The minimum is the kubelet's threshold for evicting pods. */
         INODES
     }
 
@@ -94,8 +94,8 @@ final class DiskLimit {
         baselineHeadroom = headroom(disk);
     }
 
-    /** Returns whether a stopped volume has room to grow again. */
-    boolean hasRoom(Disk disk, Sample volume) {
+    /** Returns whether a stopped volume has free space to grow again. */
+    boolean canGrow(Disk disk, Sample volume) {
         return used(volume) == 0 || !isLow(disk);
     }
 }

@@ -75,12 +75,12 @@ class DiskLimitTest {
     }
 
     @Test
-    void hasRoomWithinTheClaimOrWithFreeSpace() {
+    void canGrowWithinTheClaimOrWithFreeSpace() {
         DiskLimit excess = new DiskLimit(Resource.EXCESS);
 
-        assertThat(excess.hasRoom(free(2800), volume(1100))).isFalse();
-        assertThat(excess.hasRoom(free(2800), volume(900))).isTrue();
-        assertThat(excess.hasRoom(free(3200), volume(1100))).isTrue();
+        assertThat(excess.canGrow(free(2800), volume(1100))).isFalse();
+        assertThat(excess.canGrow(free(2800), volume(900))).isTrue();
+        assertThat(excess.canGrow(free(3200), volume(1100))).isTrue();
     }
 
     @Test
