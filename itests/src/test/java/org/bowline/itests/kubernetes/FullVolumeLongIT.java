@@ -89,7 +89,9 @@ class FullVolumeLongIT extends ApplicationScenario {
         assertThat(freeMebibytes()).isBetween(2048L, 3072L);
         site.stopAgent(edge(1));
         site.startAgent(edge(1));
-        eventually(() -> assertThat(rest().get("/site-problems").toString()).contains(FILES + " was filling the disk"));
+        eventually(() -> assertThat(rest().get("/site-problems").toString())
+                .contains(FILES + " was filling the disk")
+                .doesNotContain("files/second was filling"));
         eventually(() -> guestbook("during"));
         kubectl("delete pods -n files --all");
         eventually(

@@ -100,7 +100,7 @@ public final class DiskGuard {
         return POLL;
     }
 
-    private void track(List<String> open) throws IOException {
+    private void track(List<String> open) {
         if (open.equals(volumes)) {
             return;
         }

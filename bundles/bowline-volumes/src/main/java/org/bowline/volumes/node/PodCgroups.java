@@ -19,6 +19,11 @@ final class PodCgroups {
             Pattern.compile("/pods/([0-9a-f-]{36})/volumes/kubernetes\\.io~local-volume/(\\S+) ");
     private static final String LIMIT = "pids.max";
 
+    /**
+     * Has a file for each stopped volume. Like the cgroups, it needs no disk space and lasts until the host restarts.
+     */
+    private static final Path STOPPED = Path.of("/run/bowline-stopped-volumes");
+
     private interface Action {
         void run(Path cgroup) throws IOException;
     }
@@ -55,10 +60,14 @@ final class PodCgroups {
      * frozen pod, they can still be deleted. Repeat the call to catch new pods.
      */
     static void stop(String volume) throws IOException {
-        forEachPod(volume, pod -> {
-            Files.writeString(pod.resolve(LIMIT), "0");
-            kill(pod);
-        });
+        try {
+            Files.write(Files.createDirectories(STOPPED).resolve(volume), new byte[0]);
+        } finally {
+            forEachPod(volume, pod -> {
+                Files.writeString(pod.resolve(LIMIT), "0");
+                kill(pod);
+            });
+        }
     }
 
     private static void kill(Path cgroup) throws IOException {
@@ -72,15 +81,14 @@ final class PodCgroups {
         }
     }
 
-    static boolean isStopped(String volume) throws IOException {
-        Set<String> limits = new HashSet<>();
-        forEachPod(volume, pod -> limits.addAll(Files.readAllLines(pod.resolve(LIMIT))));
-        return limits.contains("0");
+    static boolean isStopped(String volume) {
+        return Files.exists(STOPPED.resolve(volume));
     }
 
     /** Lets the kubelet restart the pods of a volume. */
     static void allow(String volume) throws IOException {
         forEachPod(volume, pod -> Files.writeString(pod.resolve(LIMIT), "max"));
+        Files.deleteIfExists(STOPPED.resolve(volume));
     }
 
     private static void forEachPod(String volume, Action action) throws IOException {
