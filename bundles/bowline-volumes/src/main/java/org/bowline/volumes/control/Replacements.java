@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.Actor;
@@ -29,6 +28,7 @@ import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -43,6 +43,8 @@ public final class Replacements {
     /** An automatic job that has failed is not repeated sooner, because each attempt can stop the pods. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
+    private static final Duration QUICK_RETRY_DELAY = Duration.ofSeconds(5);
+    private static final int QUICK_RETRIES = 3;
     private static final long DEFAULT_CAPACITY = 1L << 30; // bytes
 
     private final KubernetesAccess kubernetes;
@@ -188,12 +190,13 @@ public final class Replacements {
 
     /** Starts a job that no user has requested, or refuses with the recent failure of the last job of its type. */
     void startAutomatically(Job.Type type, String namespace, Predicate<Source> volumes) throws IOException {
-        Optional<Run<Job>> last = jobs.history(namespace).stream()
+        List<Run<Job>> failures = jobs.history(namespace).stream()
                 .filter(run -> run.state().type() == type)
-                .findFirst();
-        if (last.isPresent() && last.get().failed() && !last.get().state().hasSwitched()) {
-            Progress progress = last.get().progress();
-            if (Duration.between(progress.changed(), Instant.now()).abs().compareTo(RETRY_DELAY) < 0) {
+                .takeWhile(run -> run.failed() && !run.state().hasSwitched())
+                .toList();
+        if (!failures.isEmpty()) {
+            Progress progress = failures.get(0).progress();
+            if (Duration.between(progress.changed(), Instant.now()).abs().compareTo(retryDelay(failures)) < 0) {
                 throw new RefusedException(SnapshotRefusals.FAILED, progress.failure());
             }
         }
@@ -201,5 +204,13 @@ public final class Replacements {
         Approval.ANY.check(prepared.plan());
         originCheck().requireMatch(prepared.job());
         jobs.start(Jobs.newId(), prepared.job(), Actor.SYSTEM);
+    }
+
+    /** No pod can run on a volume that waits for its backup, so a long delay would only prolong the outage. */
+    private Duration retryDelay(List<Run<Job>> failures) throws IOException {
+        SnapshotIndex snapshots = reader.cached().snapshots();
+        boolean awaitsBackup = failures.get(0).state().oldVolumes().stream()
+                .anyMatch(volume -> snapshots.newestIs(volume, Snapshot.Trigger.BACKUP));
+        return awaitsBackup && failures.size() <= QUICK_RETRIES ? QUICK_RETRY_DELAY : RETRY_DELAY;
     }
 }
