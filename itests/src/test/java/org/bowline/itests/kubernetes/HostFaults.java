@@ -83,6 +83,9 @@ final class HostFaults {
 
     /** Damages each large file of the snapshot store, and makes the daily verification due. */
     void corruptChunks(Agent host) throws IOException {
+        if (hosts.size() == 1) {
+            throw new IOException("The host has the only copy of the backup");
+        }
         site.on(host, """
                 set -e
                 cd %s/data/snapshots

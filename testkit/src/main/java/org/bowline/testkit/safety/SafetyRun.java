@@ -30,6 +30,7 @@ public final class SafetyRun {
     private static final int MAX_OVERLAP = 20; // ticks between the starts of two actions
     private static final int RETRY_TICKS = 30; // a disturbed site may need time to notice a fault
     private static final Set<Operation.Status> WAITING = Set.of(Operation.Status.PENDING, Operation.Status.PAUSED);
+    private static final Set<Action> REPLACING = Set.of(Action.RESTORE, Action.RESET, Action.ROLLBACK);
 
     private final SafetyTarget target;
     private final ActionSchedule schedule;
@@ -108,6 +109,9 @@ public final class SafetyRun {
                     assertThat(failedOperations)
                             .as("%s succeeds on an intact site", action)
                             .hasSize(failedBefore);
+                }
+                if (REPLACING.contains(action)) {
+                    checkRowsIfIdle();
                 }
             } else if (i < round.size() - 1) {
                 pause(random.nextInt(MAX_OVERLAP));
@@ -207,6 +211,21 @@ public final class SafetyRun {
             Set<Long> rows = new HashSet<>();
             eventually("the rows can be read", () -> rows.addAll(target.read()));
             history.check(rows);
+        } finally {
+            client.unlock();
+        }
+    }
+
+    /** Ends a confirmed loss as early as possible, so that it does not excuse what the round's next action loses. */
+    private void checkRowsIfIdle() {
+        client.lock();
+        try {
+            List<Operation> operations = target.operations();
+            if (!operations.isEmpty() && operations.stream().allMatch(Operation::finished) && write()) {
+                history.check(target.read());
+            }
+        } catch (IOException e) {
+            history.log("  the rows cannot be checked yet: " + e.getMessage());
         } finally {
             client.unlock();
         }

@@ -2,7 +2,9 @@ package org.bowline.volumes.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -36,6 +39,7 @@ import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.VolumeMonitor;
 import org.bowline.volumes.node.InventoryCollector;
+import org.bowline.volumes.node.LocalStore;
 import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.node.SnapshotOffers;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -129,6 +133,33 @@ final class NodelessHost {
             services.clear();
             site.board.reachable(id, false);
         }
+    }
+
+    /** Damages each pack of the store, and runs the daily verification. */
+    void corruptChunks(RandomGenerator random) throws IOException {
+        if (site.hosts.size() == 1) {
+            throw new IOException("The host has the only copy of the backup");
+        }
+        get(LocalStore.class).use(store -> {
+            store.verify(); // closes the pack that is being written
+            try (Stream<Path> files = Files.walk(machine.data().resolve("snapshots"))) {
+                List<File> packs = files.map(Path::toFile)
+                        .filter(file -> file.getName().endsWith(".pack") && file.length() > 0)
+                        .toList();
+                for (File pack : packs) {
+                    try (RandomAccessFile file = new RandomAccessFile(pack, "rw")) {
+                        file.seek(random.nextLong(file.length()));
+                        file.write(random.nextInt());
+                    }
+                }
+            }
+            long lost = store.lost();
+            store.verify();
+            if (store.lost() == lost) {
+                throw new IOException("No chunk was hit");
+            }
+            return store;
+        });
     }
 
     private Group groupWhile(AtomicBoolean running) {

@@ -3,13 +3,12 @@ package org.bowline.volumes.control;
 import static org.bowline.volumes.control.NodelessDatabase.CLAIM;
 import static org.bowline.volumes.control.NodelessDatabase.NAMESPACE;
 
-import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +18,6 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.Change;
@@ -52,10 +50,12 @@ final class NodelessTarget implements SafetyTarget {
     private static final Logger LOG = LoggerFactory.getLogger(NodelessTarget.class);
     private static final Actor USER = new Actor("anna", "rest");
     private static final int EXPIRING_SNAPSHOTS = 5; // more than the retention rules keep
+    private static final int REPORT_POLLS = 50; // lets all returning hosts report their volumes
 
     private final NodelessSite site;
     private final List<Map<String, String>> etcdSnapshots = new ArrayList<>();
     private int serial;
+    private int supersededPolls;
 
     NodelessTarget(NodelessSite site) throws IOException {
         this.site = site;
@@ -84,7 +84,7 @@ final class NodelessTarget implements SafetyTarget {
             case PARTITION -> isolate(pick(choices, NodelessHost::isConnected));
             case KILL_AGENT -> site.killAgent(pick(choices, NodelessHost::hasAgent));
             case FULL_DISK -> pick(choices, host -> !host.diskFull).diskFull = true;
-            case CORRUPT_CHUNKS -> corruptChunks(pick(choices, NodelessHost::hasAgent), random);
+            case CORRUPT_CHUNKS -> pick(choices, NodelessHost::hasAgent).corruptChunks(random);
             case SNAPSHOT -> get(Snapshots.class).take(NAMESPACE, USER);
             case RESTORE -> replace(Job.Type.RESTORE, choices.pick(restorable(snapshot -> true)), history::confirm);
             case MOVE -> replace(Job.Type.MOVE, "", (plan, volume) -> {});
@@ -111,30 +111,6 @@ final class NodelessTarget implements SafetyTarget {
     private void isolate(NodelessHost host) throws IOException {
         host.isolated = true;
         site.killAgent(host);
-    }
-
-    /** Damages each pack of a store, and runs the daily verification. */
-    private static void corruptChunks(NodelessHost host, RandomGenerator random) throws IOException {
-        host.get(LocalStore.class).use(store -> {
-            store.verify(); // closes the pack that is being written
-            try (Stream<Path> files = Files.walk(host.machine.data().resolve("snapshots"))) {
-                List<File> packs = files.map(Path::toFile)
-                        .filter(file -> file.getName().endsWith(".pack") && file.length() > 0)
-                        .toList();
-                for (File pack : packs) {
-                    try (RandomAccessFile file = new RandomAccessFile(pack, "rw")) {
-                        file.seek(random.nextLong(file.length()));
-                        file.write(random.nextInt());
-                    }
-                }
-            }
-            long lost = store.lost();
-            store.verify();
-            if (store.lost() == lost) {
-                throw new IOException("No chunk was hit");
-            }
-            return store;
-        });
     }
 
     private List<String> restorable(Predicate<Snapshot> filter) throws IOException {
@@ -275,8 +251,24 @@ final class NodelessTarget implements SafetyTarget {
         get(Jobs.class).requireIdle(NAMESPACE);
         List<VolumeStatus> volumes = get(VolumeMonitor.class).volumes().items();
         if (!isProtected(volumes)) {
+            restoreIfSuperseded(volumes);
             takeScheduledSnapshot();
             throw new IOException("The volumes are " + volumes);
+        }
+    }
+
+    /** Follows the advice that the status gives if both the group and etcd have forgotten the current volume. */
+    private void restoreIfSuperseded(List<VolumeStatus> volumes) throws IOException {
+        boolean superseded = get(ClusterReader.class).recorded().all().stream()
+                .anyMatch(volume -> volume.fault() == VolumeIndex.Fault.SUPERSEDED);
+        boolean waiting = volumes.stream()
+                .anyMatch(volume -> volume.state() == VolumeStatus.State.UNRECORDED
+                        && volume.newest().isEmpty());
+        Optional<Snapshot> newest = get(SnapshotCatalog.class).index().find(Snapshot::isRecovered).stream()
+                .max(Comparator.comparing(Snapshot::time));
+        supersededPolls = superseded ? supersededPolls + 1 : 0;
+        if (supersededPolls > REPORT_POLLS && !waiting && newest.isPresent()) {
+            replace(Job.Type.RESTORE, newest.get().name(), (plan, volume) -> {});
         }
     }
 
