@@ -308,8 +308,16 @@ final class GuestbookTarget implements SafetyTarget {
     }
 
     @Override
-    public Set<String> snapshottedVolumes() throws IOException {
-        return Set.copyOf(operator.rest().get("/volumes/snapshots").findValuesAsText("volume"));
+    public List<Listed> snapshots() throws IOException {
+        return operator.rest()
+                .get("/volumes/snapshots")
+                .path("items")
+                .valueStream()
+                .map(row -> new Listed(
+                        row.path("volume").asText(),
+                        row.path("name").asText(),
+                        row.path("copies").size()))
+                .toList();
     }
 
     private List<JsonNode> availableSnapshots() throws IOException {

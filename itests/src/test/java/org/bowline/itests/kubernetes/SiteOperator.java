@@ -1,5 +1,7 @@
 package org.bowline.itests.kubernetes;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,13 +16,14 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
+import org.bowline.testkit.safety.SafetyTarget;
 
 /**
  * Does over REST what the operator of a damaged site would do. Hosts can be renamed, so it uses their ids. Not
  * thread-safe.
  */
 final class SiteOperator {
-    static final int NODES = 3;
+    static final int NODES = SafetyTarget.HOSTS;
     static final String APPLICATION = "/applications/guestbook";
 
     private final KubernetesSite site;

@@ -41,6 +41,7 @@ public final class SafetyRun {
     private final Lock client = new ReentrantLock(true);
     private boolean writable = true; // guarded by client
     private final Set<String> failedOperations = new HashSet<>();
+    private List<SafetyTarget.Listed> lastSnapshots = List.of();
     private int refused;
 
     /**
@@ -200,9 +201,20 @@ public final class SafetyRun {
         eventually("the writer is found", () -> assertThat(target.writers()).hasSize(1));
         checkRows();
         eventually("every listed copy can be read", target::readCopies);
-        eventually(
-                "replaced data keeps a snapshot",
-                () -> assertThat(history.abandonedVolumes()).isSubsetOf(target.snapshottedVolumes()));
+        eventually("snapshots are kept", this::checkSnapshots);
+    }
+
+    private void checkSnapshots() throws IOException {
+        List<SafetyTarget.Listed> snapshots = target.snapshots();
+        assertThat(history.abandonedVolumes())
+                .as("replaced data keeps a snapshot")
+                .isSubsetOf(snapshots.stream().map(SafetyTarget.Listed::volume).toList());
+        assertThat(snapshots)
+                .as("a snapshot that was on all hosts keeps a copy")
+                .noneMatch(snapshot -> snapshot.copies() == 0
+                        && lastSnapshots.contains(
+                                new SafetyTarget.Listed(snapshot.volume(), snapshot.name(), SafetyTarget.HOSTS)));
+        lastSnapshots = snapshots;
     }
 
     private void checkRows() {

@@ -11,6 +11,8 @@ import org.bowline.api.operation.Operation;
  * respond, and the call may be repeated. Only {@link #write} is called concurrently.
  */
 public interface SafetyTarget {
+    int HOSTS = 3;
+
     /**
      * Injects a fault, or starts an operation without waiting for its end.
      *
@@ -45,8 +47,11 @@ public interface SafetyTarget {
     /** Returns the names of the hosts that have a frozen pod. */
     List<String> frozen() throws IOException;
 
-    /** Returns the ids of the volumes that have a listed snapshot. */
-    Set<String> snapshottedVolumes() throws IOException;
+    /** @param copies the number of hosts that are listed with a copy */
+    record Listed(String volume, String name, int copies) {}
+
+    /** Returns the snapshots that the site lists. */
+    List<Listed> snapshots() throws IOException;
 
     /** Reads the copies that the site lists, and throws if one is incomplete. */
     void readCopies() throws IOException;

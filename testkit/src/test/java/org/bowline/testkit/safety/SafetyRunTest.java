@@ -87,8 +87,8 @@ class SafetyRunTest {
         }
 
         @Override
-        public Set<String> snapshottedVolumes() {
-            return Set.of("new");
+        public List<Listed> snapshots() {
+            return List.of(new Listed("new", "first", performed.contains(Action.HOT_UPDATE) ? 0 : HOSTS));
         }
 
         @Override
@@ -125,6 +125,7 @@ class SafetyRunTest {
         "ETCD_RESTORE, rows from 1 to 1 are missing",
         "RESET, replaced data keeps a snapshot",
         "TAKEOVER, every listed copy can be read",
+        "HOT_UPDATE, keeps a copy",
         "PARTITION, only one writer",
         "KILL_AGENT, no pod is frozen",
         "MOVE, shows why it waits",

@@ -43,7 +43,8 @@ record NodelessBackup(NodelessSite site) {
         for (Map.Entry<String, byte[]> file : backup.files().entrySet()) {
             Files.write(Files.createDirectories(directory).resolve(file.getKey()), file.getValue());
         }
-        site.foundGroup(host, state);
+        site.foundGroup(host);
+        site.restoreState(state);
         site.leaving.clear();
         for (NodelessHost lost : site.hosts(other -> other != host)) {
             site.removeNodes(List.of(lost), host);

@@ -31,6 +31,7 @@ import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.MemorySettings;
 import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.kubernetes.TestApiServer;
+import org.bowline.testkit.safety.SafetyTarget;
 import org.bowline.volumes.TestSite;
 
 /**
@@ -38,7 +39,7 @@ import org.bowline.volumes.TestSite;
  * derives the quorums from the hosts' faults. Only one thread may change it.
  */
 final class NodelessSite implements AutoCloseable {
-    private static final int HOSTS = 3;
+    private static final int HOSTS = SafetyTarget.HOSTS;
     private static final Optional<Duration> LOST = Optional.of(Group.LEADER_LOST_TIMEOUT);
 
     final TestApiServer server;
@@ -217,13 +218,15 @@ final class NodelessSite implements AutoCloseable {
     /** Powers off the other hosts. A survivor whose agent was stopped knows only the state from that time. */
     void takeOver(NodelessHost survivor) throws IOException {
         powerOff(hosts(host -> host != survivor));
-        killAgent(survivor);
-        foundGroup(survivor, stateWhenStopped.get(survivor));
+        foundGroup(survivor);
+        if (!survivor.hasAgent()) {
+            restoreState(stateWhenStopped.get(survivor));
+        }
         start(List.of(survivor));
     }
 
-    /** Starts a new generation of the group from a saved state. No agent may be running. */
-    void foundGroup(NodelessHost leader, List<Change> state) throws IOException {
+    /** Starts a new generation of the group, which all hosts follow. */
+    void foundGroup(NodelessHost leader) throws IOException {
         // Nobody can take over from itself, so a host that does not exist stands in for the lost voters.
         group().setDesiredVoters(Set.of(leader.id, new TestIdentity().id()));
         leader.group.loseLeader(LOST);
@@ -232,6 +235,11 @@ final class NodelessSite implements AutoCloseable {
             host.group.loseLeader(LOST);
             host.group.onTakeover(takeover, leader.id);
         }
+        refresh();
+    }
+
+    /** Replaces the group's state with a saved one. No agent may be running. */
+    void restoreState(List<Change> state) throws IOException {
         List<Change> changes = new ArrayList<>();
         for (Change current : saveState()) {
             changes.add(new Change.Remove(((Change.Put) current).slice(), ((Change.Put) current).key()));

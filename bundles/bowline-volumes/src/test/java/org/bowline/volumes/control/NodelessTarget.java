@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
@@ -131,7 +130,9 @@ final class NodelessTarget implements SafetyTarget {
     private void eraseReplaced() throws IOException {
         for (VolumeIndex.Volume volume : get(ClusterReader.class).recorded().all()) {
             String id = volume.source().volume();
-            if (volume.use() == VolumeIndex.Use.REPLACED && snapshottedVolumes().contains(id)) {
+            if (volume.use() == VolumeIndex.Use.REPLACED
+                    && snapshots().stream()
+                            .anyMatch(snapshot -> snapshot.volume().equals(id))) {
                 get(VolumeEraser.class).erase(id, Approval.ANY, USER);
             }
         }
@@ -323,10 +324,10 @@ final class NodelessTarget implements SafetyTarget {
     }
 
     @Override
-    public Set<String> snapshottedVolumes() throws IOException {
-        return get(SnapshotCatalog.class).index().all().stream()
-                .map(snapshot -> snapshot.source().volume())
-                .collect(Collectors.toSet());
+    public List<Listed> snapshots() throws IOException {
+        return get(Snapshots.class).list("").stream()
+                .map(row -> new Listed(row.volume(), row.name(), row.copies().size()))
+                .toList();
     }
 
     @Override
