@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each schedule of faults and operations on a new site with real Kubernetes; see {@code docs/data-safety.md}. */
 class DataSafetyLongIT {
+    /** The removal of a node repeats a failed move only after ten minutes. */
+    private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("safety.patience", 780));
+
     static List<ActionSchedule> schedules() {
         return ActionSchedule.selected("1-10x15");
     }
@@ -34,7 +37,7 @@ class DataSafetyLongIT {
                                 new GuestbookTarget(site, releases),
                                 schedule,
                                 Duration.ofSeconds(1),
-                                Duration.ofMinutes(8),
+                                PATIENCE,
                                 System.out::println)
                         .run();
             } catch (AssertionError e) {

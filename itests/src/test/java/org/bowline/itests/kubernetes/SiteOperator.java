@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -123,6 +124,7 @@ final class SiteOperator {
         hosts.endAll();
         followPreferredHost();
         linkNewHosts();
+        resumeUpdate();
         repairCluster();
         JsonNode kubernetes = rest().get("/kubernetes");
         require(kubernetes.findValuesAsText("condition").equals(Collections.nCopies(NODES, "Ready")), kubernetes);
@@ -148,6 +150,15 @@ final class SiteOperator {
             if (host != preferred && host.rest().get("/hosts").path("items").size() == 1) {
                 Site.link(host, Site.token(preferred), Site.TIMEOUT);
             }
+        }
+    }
+
+    /** A rollout stops if a fault hits the host that is being updated. */
+    private void resumeUpdate() throws IOException {
+        JsonNode rollout = rest().send("GET", "/updates/rollout", HttpRequest.BodyPublishers.noBody())
+                .body();
+        if (rollout.path("state").asText().matches("paused|stopped")) {
+            rest().post("/updates/" + rollout.path("id").asText() + "/resume", Map.of());
         }
     }
 
