@@ -125,7 +125,7 @@ class VolumeCasesLongIT extends RowsScenario {
         namespace = "vault";
         shell(0, "app:install vault -y");
         write("one");
-        String password = inPod("printenv PASSWORD");
+        String password = inPod("echo ${PASSWORD:?}");
         String restore = "volume:restore vault -y --snapshot " + snapshot(namespace);
 
         for (List<String> commands :
@@ -135,7 +135,7 @@ class VolumeCasesLongIT extends RowsScenario {
                 shell(0, command);
             }
             assertThat(rows()).containsExactly("one");
-            assertThat(inPod("printenv PASSWORD")).isEqualTo(password);
+            assertThat(inPod("echo ${PASSWORD:?}")).isEqualTo(password);
         }
     }
 
