@@ -29,6 +29,7 @@ final class DiskLimit {
     private final Resource resource;
     private Map<String, Sample> baseline = new HashMap<>(); // by volume; from before the resource became low
     private long baselineHeadroom;
+    private long allowedGrowth; // of all volumes since the baseline
 
     DiskLimit(Resource resource) {
         this.resource = resource;
@@ -36,15 +37,18 @@ final class DiskLimit {
 
     private long headroom(Disk disk) {
         return switch (resource) {
-            case EXCESS -> disk.free().bytes() - Math.max(2 * GIB, disk.total().bytes() / 20);
-            case SPACE -> disk.free().bytes() - GIB;
+            case EXCESS ->
+                disk.free().bytes() - Math.max(2 * margin(disk), disk.total().bytes() / 20);
+            case SPACE -> disk.free().bytes() - margin(disk);
             case INODES -> disk.free().files() - disk.total().files() / 100;
         };
     }
 
-    /** Zero if the file system has no fixed number of inodes, which are then never low. */
+    /** Shrinks with a small disk, which would otherwise always be low. Zero if there is no fixed number of inodes. */
     private long margin(Disk disk) {
-        return resource == Resource.INODES ? disk.total().files() / 50 : GIB;
+        return resource == Resource.INODES
+                ? disk.total().files() / 50
+                : Math.min(GIB, disk.total().bytes() / 8);
     }
 
     private long used(Sample volume) {
@@ -74,7 +78,7 @@ final class DiskLimit {
      * Other causes, such as logs, are left to the kubelet.
      */
     Optional<String> findOffender(Disk disk, Map<String, Sample> volumes) {
-        if (!isLow(disk) || baseline.isEmpty()) {
+        if (!isLow(disk) || baseline.isEmpty() || headroom(disk) > baselineHeadroom) {
             reset(disk, volumes);
             return Optional.empty();
         }
@@ -82,7 +86,8 @@ final class DiskLimit {
         Map<String, Long> growth = new HashMap<>();
         volumes.forEach((id, now) -> growth.put(id, used(now) - used(baseline.getOrDefault(id, now))));
         long total = growth.values().stream().mapToLong(one -> Math.max(0, one)).sum();
-        if (total < Math.max(baselineHeadroom, margin(disk) / 4) / 4) {
+        if (total < allowedGrowth) {
+            allowedGrowth = Math.min(allowedGrowth, total + margin(disk) / 4); // other files may have used the rest
             return Optional.empty();
         }
         return growth.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
@@ -92,6 +97,7 @@ final class DiskLimit {
     void reset(Disk disk, Map<String, Sample> volumes) {
         baseline = new HashMap<>(volumes);
         baselineHeadroom = headroom(disk);
+        allowedGrowth = Math.max(baselineHeadroom, margin(disk) / 4) / 4;
     }
 
     /** Returns whether a stopped volume has free space to grow again. */

@@ -75,6 +75,38 @@ class DiskLimitTest {
     }
 
     @Test
+    void stopsAWriterAfterOtherFilesHaveSuddenlyUsedMostOfTheDisk() {
+        space.reset(free(25_000), volumes(100, 0));
+        assertThat(space.findOffender(free(1900), volumes(100, 500))).isEmpty();
+        assertThat(space.findOffender(free(1850), volumes(100, 550))).isEmpty();
+
+        assertThat(space.findOffender(free(1500), volumes(100, 900))).contains("uploads");
+    }
+
+    @Test
+    void aSmallDiskIsNotLowWhileItIsHalfEmpty() {
+        Disk halfEmpty = new Disk(usage(3000), usage(1600));
+        for (Resource resource : Resource.values()) {
+            DiskLimit limit = new DiskLimit(resource);
+            limit.reset(new Disk(usage(3000), usage(3000)), volumes(0, 0));
+
+            assertThat(limit.findOffender(halfEmpty, volumes(1400, 0))).isEmpty();
+            assertThat(limit.isNearlyLow(halfEmpty)).isFalse();
+            assertThat(limit.canGrow(halfEmpty, volume(1400))).isTrue();
+            assertThat(limit.findOffender(new Disk(usage(3000), usage(50)), volumes(2950, 0)))
+                    .contains("database");
+        }
+    }
+
+    @Test
+    void blamesNoVolumeWhileTheDiskIsGettingEmptier() {
+        space.reset(free(1100), volumes(100, 7000));
+
+        assertThat(space.findOffender(free(1900), volumes(200, 6100))).isEmpty();
+        assertThat(space.findOffender(free(1600), volumes(200, 6400))).contains("uploads");
+    }
+
+    @Test
     void canGrowWithinTheClaimOrWithFreeSpace() {
         DiskLimit excess = new DiskLimit(Resource.EXCESS);
 
