@@ -3,12 +3,10 @@ package org.bowline.volumes.node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bowline.api.peers.Presence;
@@ -46,6 +44,7 @@ public final class DiskGuard {
     private static final int IDLE_FACTOR = 100; // routine measurements take at most 1 % of the time
     private static final Duration FIRST_STOP = Duration.ofMinutes(2);
     private static final int MAX_DOUBLINGS = 4;
+    private static final Duration URGENT = Duration.ofSeconds(20); // the kubelet's grace period before it evicts pods
 
     private final LocalVolumes local;
     private final ClaimRecords records;
@@ -55,7 +54,7 @@ public final class DiskGuard {
     private final Map<String, Sample> samples = new HashMap<>();
     private final Map<String, Long> stoppedUntil = new TreeMap<>(); // at least; by System.nanoTime
     private final Map<String, Integer> stops = new HashMap<>();
-    private final Set<String> unreleased = new HashSet<>();
+    private final Map<String, Long> unreleased = new HashMap<>(); // urgent until; by System.nanoTime
     private final ReconcileLoop loop = new ReconcileLoop("bowline-volumes-guard", this::round);
     private List<String> volumes = List.of();
     private @Nullable Disk measured;
@@ -85,12 +84,13 @@ public final class DiskGuard {
                 return IDLE;
             }
             Disk disk = Disk.of(local.root());
-            if (isMeasurementDue(disk)) {
+            boolean measuring = isMeasurementDue(disk);
+            if (measuring) {
                 measure(disk);
                 stopOffender(Disk.of(local.root()));
             }
             for (String id : List.copyOf(stoppedUntil.keySet())) {
-                enforce(id, disk);
+                enforce(id, disk, measuring);
             }
             boolean low = limits.stream().anyMatch(limit -> limit.isNearlyLow(disk));
             publish(new DiskReport(low, List.copyOf(stoppedUntil.keySet())));
@@ -111,7 +111,7 @@ public final class DiskGuard {
         }
         stoppedUntil.keySet().retainAll(open); // the pods of a fenced volume are being deleted
         stops.keySet().retainAll(open);
-        unreleased.retainAll(open);
+        unreleased.keySet().retainAll(open);
         volumes = open;
         measured = null;
     }
@@ -156,7 +156,7 @@ public final class DiskGuard {
     }
 
     private void stop(String id) {
-        unreleased.add(id);
+        unreleased.put(id, System.nanoTime() + URGENT.toNanos());
         if (!stoppedUntil.containsKey(id)) {
             int doublings = Math.min(stops.merge(id, 1, Integer::sum) - 1, MAX_DOUBLINGS);
             Duration delay = FIRST_STOP.multipliedBy(1L << doublings);
@@ -168,7 +168,7 @@ public final class DiskGuard {
         }
     }
 
-    private void enforce(String id, Disk disk) {
+    private void enforce(String id, Disk disk, boolean measuring) {
         Sample sample = samples.get(id);
         boolean canGrow = sample != null && limits.stream().allMatch(limit -> limit.canGrow(disk, sample));
         try {
@@ -179,7 +179,9 @@ public final class DiskGuard {
                 return;
             }
             PodCgroups.stop(id);
-            if (!canGrow && unreleased.contains(id) && Preallocation.release(local.data(id))) {
+            Long urgentUntil = unreleased.get(id); // each attempt walks the volume, and a failure may be permanent
+            boolean releaseDue = urgentUntil != null && (measuring || !hasPassed(urgentUntil));
+            if (!canGrow && releaseDue && Preallocation.release(local.data(id))) {
                 unreleased.remove(id);
             }
         } catch (IOException e) {
