@@ -143,6 +143,10 @@ final class Libc {
         return callInt("statvfs", path, status);
     }
 
+    static int fdatasync(int file) {
+        return callInt("fdatasync", file);
+    }
+
     static int syncfs(int file) {
         return callInt("syncfs", file);
     }

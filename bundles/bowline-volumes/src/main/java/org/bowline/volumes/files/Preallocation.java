@@ -69,6 +69,9 @@ public final class Preallocation {
     private static void punch(OpenFile file) throws IOException {
         FileStatus status = file.status("");
         Libc.check(Libc.ftruncate(file.descriptor(), status.size()), "free the blocks after the end of a file");
+        // Until it is flushed, only the page cache shows that a preallocated block has data. A search for holes can
+        // miss a page that is concurrently written back and evicted.
+        Libc.check(Libc.fdatasync(file.descriptor()), "flush a file");
         forEachHole(file, (offset, length) -> {
             if (Libc.fcntl(file.descriptor(), Libc.F_GETLEASE, 0) != Libc.F_WRLCK) {
                 throw new IOException("another process is opening a file"); // Linux delays it for only 45 s

@@ -47,6 +47,15 @@ class DiskUsageTest {
     }
 
     @Test
+    void releasesNothingThroughASymbolicLink() throws Exception {
+        run(volume, "mkdir in out; fallocate -l 8M out/table; ln -s ../out ../out/table in");
+
+        assertThat(Preallocation.release(volume.resolve("in"))).isTrue();
+
+        assertThat(DiskUsage.of(volume).bytes()).isGreaterThanOrEqualTo(8 * MIB);
+    }
+
+    @Test
     void leavesAFileAloneWhileItCanBeWritten() throws Exception {
         run(volume, "fallocate -l 8M table");
 
