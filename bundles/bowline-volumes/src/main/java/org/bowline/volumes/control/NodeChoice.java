@@ -36,9 +36,10 @@ final class NodeChoice {
 
     /**
      * @param obstacles why the node cannot run the pods
+     * @param excluded whether one of the obstacles is certain to remain
      * @param shortages why the volumes may not fit
      */
-    record Candidate(Node node, List<String> obstacles, List<String> shortages) {
+    record Candidate(Node node, List<String> obstacles, boolean excluded, List<String> shortages) {
         boolean isSuitable() {
             return obstacles.isEmpty() && shortages.isEmpty();
         }
@@ -70,14 +71,17 @@ final class NodeChoice {
                 .toList()) {
             List<String> obstacles = obstacles(node, demand);
             boolean needsSpace = obstacles.isEmpty() && demand.copied();
+            boolean excluded =
+                    !obstacles.isEmpty() && (!node.runsWorkloads() || scheduling.excludes(node.name(), demand.pods()));
             Candidate candidate =
-                    new Candidate(node, obstacles, needsSpace ? shortages(node.host(), demand) : List.of());
+                    new Candidate(node, obstacles, excluded, needsSpace ? shortages(node.host(), demand) : List.of());
             if (candidate.isSuitable()) {
                 return List.of(candidate);
             }
             assessed.add(candidate);
         }
-        assessed.sort(Comparator.comparing(candidate -> !candidate.obstacles().isEmpty()));
+        assessed.sort(Comparator.comparing(Candidate::excluded)
+                .thenComparing(candidate -> !candidate.obstacles().isEmpty()));
         return assessed;
     }
 

@@ -53,8 +53,7 @@ record RestoreWarnings(ClusterVolumes cluster, Instant now, Plan.Builder plan) {
                 .orElseThrow();
     }
 
-    /** @param named whether the user has selected the snapshot */
-    void describeRecovered(Snapshot chosen, boolean named) {
+    void describeRecovered(Snapshot chosen) {
         String claim = chosen.source().claim();
         if (chosen.isRecovered()) {
             String holders = chosen.holders().keySet().stream()
@@ -63,7 +62,7 @@ record RestoreWarnings(ClusterVolumes cluster, Instant now, Plan.Builder plan) {
                     .collect(Collectors.joining(", "));
             plan.warning("The snapshot of %s was recovered, so its origin is not verified. It is stored on %s"
                     .formatted(claim, holders));
-        } else if (!named) {
+        } else {
             Optional<Snapshot> newer = cluster.snapshots().ofClaim(claim).stream()
                     .filter(other -> other.isRecovered() && other.time().isAfter(chosen.time()))
                     .max(Comparator.comparing(Snapshot::time));

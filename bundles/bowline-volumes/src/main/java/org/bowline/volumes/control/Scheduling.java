@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * constraints and preemption are not considered. Not thread-safe. No method blocks.
  */
 final class Scheduling {
+    private static final String CONDITION_TAINTS = "node.kubernetes.io/";
     private static final Taint CORDON = new Taint("NoSchedule", "node.kubernetes.io/unschedulable", null, null);
 
     private final ClusterState state;
@@ -102,6 +103,24 @@ final class Scheduling {
             }
         }
         return obstacles;
+    }
+
+    /**
+     * Returns whether the node's configuration keeps all of the pods away. The other obstacles may disappear when
+     * Kubernetes preempts or replaces pods, or notices that the node is healthy.
+     */
+    boolean excludes(String name, List<Pod> pods) {
+        Node node = state.nodes().get(name).orElse(null);
+        if (node == null) {
+            return true;
+        }
+        Node healthy = node.edit().build();
+        healthy.getSpec().getTaints().removeIf(taint -> taint.getKey().startsWith(CONDITION_TAINTS));
+        return !pods.isEmpty()
+                && pods.stream()
+                        .map(Pod::getSpec)
+                        .noneMatch(pod -> selectsNode(pod, node)
+                                && taints(healthy, pod.getTolerations()).isEmpty());
     }
 
     private List<String> taints(Node node, List<Toleration> tolerations) {

@@ -281,7 +281,7 @@ final class VolumePlanner {
             if (volume == null || !volume.isBound()) {
                 plan.stays("The next claim named " + source.claim() + " gets the restored data");
             }
-            warnings.describeRecovered(snapshot, !request.snapshot().isEmpty());
+            warnings.describeRecovered(snapshot);
         });
         describeReturn(group.get(0));
     }
@@ -304,7 +304,7 @@ final class VolumePlanner {
                         .formatted(cluster.name(to), snapshot.name(), original.claim()),
                 CommandOutput.size(snapshot.contents().bytes()));
         plan.stays(original.claim() + " and its pods are not changed");
-        warnings.describeRecovered(snapshot, !request.snapshot().isEmpty());
+        warnings.describeRecovered(snapshot);
     }
 
     /** This is a change, so that the host's return invalidates a confirmation. */
@@ -368,7 +368,8 @@ final class VolumePlanner {
         if (request.type() == Job.Type.MOVE) {
             return candidate.isSuitable();
         }
-        boolean forced = !request.node().isEmpty() && volumes.stream().allMatch(this::isLost);
+        boolean forced = volumes.stream().allMatch(this::isLost)
+                && (!candidate.excluded() || !request.node().isEmpty());
         return candidate.obstacles().isEmpty() || forced || volumes.stream().anyMatch(this::awaitsBackup);
     }
 

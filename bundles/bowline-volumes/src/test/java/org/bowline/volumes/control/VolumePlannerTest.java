@@ -107,6 +107,40 @@ class VolumePlannerTest {
     }
 
     @Test
+    void anObstacleThatKubernetesMayRemoveDoesNotBlockTheRestoreOfALostVolume() throws Exception {
+        pods.add(Fixtures.pod("shop", "database", "data"));
+        cluster.add(SCHEDULED, 1, A, B);
+        nodes.add(SchedulingTest.node("node-edge-b")
+                .editSpec()
+                .addNewTaint("NoSchedule", "role", null, "gpu")
+                .endSpec()
+                .build());
+        nodes.add(SchedulingTest.node("node-edge-c")
+                .editSpec()
+                .addNewTaint("NoSchedule", "node.kubernetes.io/unreachable", null, null)
+                .endSpec()
+                .editStatus()
+                .withAllocatable(Map.of())
+                .endStatus()
+                .build());
+        assertRefused(SnapshotRefusals.NO_NODE, () -> restore("shop", "1m", ""));
+
+        cluster.lost.add(A);
+        Decision decision = restore("shop", "", "");
+
+        assertThat(decision.transfers()).extracting(Transfer::to).containsExactly(C);
+        assertThat(decision.plan().warnings()).asString().contains("may fail");
+    }
+
+    @Test
+    void aNewerRecoveredSnapshotIsSuggestedEvenIfAnotherIsNamed() throws Exception {
+        cluster.add(SCHEDULED, 9, A);
+        cluster.add(Snapshot.Trigger.RECOVERED, 5, B);
+
+        assertThat(restore("shop", "9m", "").plan().warnings()).asString().contains("5m of shop/data is newer");
+    }
+
+    @Test
     void aMoveNeedsSpaceForAllOfItsVolumesAndTheirCopies() throws Exception {
         free.putAll(Map.of(B, new Space(199, 999, true), C, new Space(999, 99, false), D, new Space(199, 999, false)));
         assertThat(move("").transfers()).extracting(Transfer::to).containsExactly(D);
