@@ -41,7 +41,7 @@ public final class BackupSelection {
         this.jobs = jobs;
         this.catalog = catalog;
         earlierJobs = jobs.all().stream()
-                .filter(run -> run.finished() || run.state().hasSwitched())
+                .filter(run -> run.finished() || run.state().isDecided())
                 .map(Run::id)
                 .collect(Collectors.toSet());
         cluster = reader.hasCluster() ? reader.live() : reader.afterDeletion();
@@ -67,7 +67,7 @@ public final class BackupSelection {
         }
         for (String namespace :
                 cluster.covered().stream().map(Source::namespace).distinct().toList()) {
-            takeInUse(namespace);
+            takeInUse(namespace, snapshotter);
         }
         for (Volume volume : volumes) {
             if (!volume.isBound() && isReadable(volume)) {
@@ -78,7 +78,7 @@ public final class BackupSelection {
     }
 
     private boolean isReadable(Volume volume) {
-        return volume.fault() == Fault.NONE
+        return (volume.fault() == Fault.NONE || volume.fault() == Fault.MISBOUND)
                 && cluster.copies().isReachable(volume.source().host())
                 && !cluster.snapshots().newestIs(volume.source(), Trigger.BACKUP);
     }
@@ -103,12 +103,25 @@ public final class BackupSelection {
         return catalog.index().newName(namespace, Instant.now());
     }
 
-    private void takeInUse(String namespace) throws IOException {
-        jobs.awaitIdle(namespace, reader::cached);
+    /** A job can wait indefinitely for a pod or a finalizer, so the backup must not wait for one that binds claims. */
+    private void takeBound(String namespace, Snapshotter snapshotter) throws IOException {
+        if (jobs.running(namespace).filter(run -> run.state().isDecided()).isPresent()) {
+            snapshotter.take(
+                    cluster.volumes().bound(namespace), newName(namespace), Trigger.TRANSFER, this::requireNoJob);
+            return;
+        }
+        jobs.awaitIdle(namespace, () -> {
+            reader.freshState(); // throws during an outage of the API
+            requireNoJob();
+        });
         Job job = Job.snapshot(namespace, newName(namespace), Trigger.TRANSFER);
         String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
+        jobs.awaitSuccess(id, namespace, reader::cached);
+    }
+
+    private void takeInUse(String namespace, Snapshotter snapshotter) throws IOException {
         try {
-            jobs.awaitSuccess(id, namespace, reader::cached);
+            takeBound(namespace, snapshotter);
         } catch (RefusedException e) {
             if (!SnapshotRefusals.isFinal(e)) {
                 throw e;

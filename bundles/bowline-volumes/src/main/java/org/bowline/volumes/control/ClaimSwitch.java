@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * {@link SnapshotRefusals#FAILED} if someone else has deleted or bound the claim.
  *
  * @param cache names the pods and StatefulSets. Whether the pods have stopped is decided by Kubernetes
- * @param hostGone whether to delete the pods without waiting for their kubelet
+ * @param liveNodes the names of the nodes whose kubelet must confirm that a pod has stopped
  * @param attempt checked before each write
  */
 record ClaimSwitch(
@@ -50,7 +50,7 @@ record ClaimSwitch(
         ClusterState cache,
         ClaimBinder binder,
         Job.Item item,
-        boolean hostGone,
+        Set<String> liveNodes,
         StepAttempt attempt) {
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
     private static final String FINALIZER = "bowline.io/restore";
@@ -172,7 +172,7 @@ record ClaimSwitch(
         for (Pod pod : Pods.mounting(
                 cache.pods().in(item.to().namespace()), Set.of(item.to().claim()))) {
             boolean scheduled = pod.getSpec().getNodeName() != null;
-            if (scheduled && hostGone) {
+            if (scheduled && !liveNodes.contains(pod.getSpec().getNodeName())) {
                 delete(pod, 0L);
             } else if (scheduled && !pod.isMarkedForDeletion()) {
                 delete(pod, null);

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.base.operation.Outcome;
@@ -195,6 +196,7 @@ public final class JobSteps implements StepAction<Job> {
                 initial.put(item.to(), data(run, item).contents().at(Instant.now()));
             }
         }
+        requireNewVolumes(job);
         attempt.check();
         snapshotter.record(initial, run.id(), Trigger.TRANSFER);
         return Outcome.next(job.in(Phase.SWITCHING)).along(binder.switchTo(job));
@@ -204,8 +206,7 @@ public final class JobSteps implements StepAction<Job> {
         Job job = run.state();
         catalog.setFailure(job.namespace(), "");
         Set<String> failures = bind(run, job.items(), attempt);
-        // A reattached volume may itself be waiting for a restore, which cannot start during this job.
-        return failures.isEmpty() && job.type() != Job.Type.REBIND
+        return failures.isEmpty()
                 ? Outcome.next(job.in(Phase.STARTING))
                 : Outcome.finished(job).withFailure(String.join(". ", failures));
     }
@@ -221,7 +222,8 @@ public final class JobSteps implements StepAction<Job> {
         for (Job.Item item : job.items()) {
             if (item.manifest() != null
                     && binder.read(item.to().claim())
-                            .filter(binding -> binding.outdatedVolume().isPresent())
+                            .filter(ClaimBinder.Binding::hasRecordedVolume)
+                            .flatMap(ClaimBinder.Binding::outdatedVolume)
                             .isPresent()) {
                 return true;
             }
@@ -229,19 +231,23 @@ public final class JobSteps implements StepAction<Job> {
         return false;
     }
 
-    /** Fails if a new volume has been lost, so that it can be restored at once. */
-    private List<String> notReady(Job job) throws IOException {
+    /** Fails if a new volume has been lost, so that the job is reverted or a restore can start at once. */
+    private void requireNewVolumes(Job job) throws IOException {
         ClusterVolumes cluster = reader.cached();
         for (Job.Item item : job.items()) {
             if (cluster.isGone(item.to().host()) || cluster.snapshots().newestIs(item.to(), Trigger.BACKUP)) {
                 throw new RefusedException(
                         SnapshotRefusals.FAILED,
-                        "The new volume of %s on %s has become unavailable"
+                        "The volume of %s on %s has become unavailable"
                                 .formatted(
                                         item.to().claim(),
                                         cluster.name(item.to().host())));
             }
         }
+    }
+
+    private List<String> notReady(Job job) throws IOException {
+        requireNewVolumes(job);
         List<String> cached =
                 new ClaimUsers(reader.freshState().pods().in(job.namespace()), List.of()).notReady(job.claims());
         return cached.isEmpty()
@@ -318,7 +324,11 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     private ClaimSwitch claim(Job.Item item, StepAttempt attempt) throws IOException {
-        return new ClaimSwitch(kubernetes.api(), reader.freshState(), binder, item, isHostGone(item), attempt);
+        Set<String> liveNodes = kubernetes.nodes().stream()
+                .filter(node -> !node.lost())
+                .map(KubernetesAccess.Node::name)
+                .collect(Collectors.toSet());
+        return new ClaimSwitch(kubernetes.api(), reader.freshState(), binder, item, liveNodes, attempt);
     }
 
     private boolean isHostGone(Job.Item item) throws IOException {

@@ -114,6 +114,11 @@ public record Job(
         return phase == Phase.SWITCHING || phase == Phase.STARTING;
     }
 
+    /** Returns whether the job only waits for Kubernetes, and no longer changes which volumes are current. */
+    public boolean isDecided() {
+        return hasSwitched() || phase == Phase.REVERTING;
+    }
+
     public List<Source> oldVolumes() {
         return items.stream().flatMap(item -> Stream.ofNullable(item.from())).toList();
     }
@@ -141,8 +146,8 @@ public record Job(
             case COPYING -> "Copying the data";
             case STOPPING -> "Stopping the pods";
             case FINALISING -> type == Type.MOVE ? "Copying the last changes" : "Protecting the new volumes";
-            case SWITCHING -> "Switching to the new volumes";
-            case STARTING -> "Starting the pods on the new volumes";
+            case SWITCHING -> type == Type.REBIND ? "Reattaching the volumes" : "Switching to the new volumes";
+            case STARTING -> "Starting the pods";
             case REVERTING -> "Returning to the old volumes";
         };
     }

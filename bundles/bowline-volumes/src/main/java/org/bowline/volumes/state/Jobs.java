@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.ConditionWait;
@@ -98,7 +99,7 @@ public final class Jobs extends OperationLog<Job> {
     public Optional<String> concurrentChange(Run<Job> run) {
         Job job = run.state();
         boolean partOfChange = !run.id().startsWith(KIND + "-");
-        boolean mustYield = !partOfChange && job.phase() == Job.Phase.COPYING && job.type() != Job.Type.REBIND;
+        boolean mustYield = !partOfChange && job.phase() == Job.Phase.COPYING;
         return mustYield ? applicationChange(job.namespace()) : Optional.empty();
     }
 
@@ -138,8 +139,12 @@ public final class Jobs extends OperationLog<Job> {
 
     /** Blocks until no job is running in a namespace, the watcher throws, or the quorum is lost. */
     public void awaitIdle(String namespace, Watcher watcher) throws IOException {
+        await(() -> running(namespace).isEmpty(), watcher);
+    }
+
+    private void await(BooleanSupplier condition, Watcher watcher) throws IOException {
         try {
-            while (!ConditionWait.until(group::watch, () -> running(namespace).isEmpty(), Duration.ofSeconds(1))) {
+            while (!ConditionWait.until(group::watch, condition, Duration.ofSeconds(1))) {
                 RefusedException.throwIf(group.view().cannotChange(Instant.now()));
                 watcher.check();
             }
@@ -155,7 +160,7 @@ public final class Jobs extends OperationLog<Job> {
      * @throws RefusedException {@link SnapshotRefusals#FAILED} if it has failed
      */
     public void awaitSuccess(String id, String namespace, Watcher watcher) throws IOException {
-        awaitIdle(namespace, watcher);
+        await(() -> running(namespace).filter(run -> run.id().equals(id)).isEmpty(), watcher);
         Run<Job> run =
                 find(id).orElseThrow(() -> new RefusedException(SnapshotRefusals.FAILED, "The cluster was deleted"));
         if (run.failed()) {

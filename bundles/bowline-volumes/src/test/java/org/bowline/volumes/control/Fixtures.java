@@ -43,7 +43,7 @@ public final class Fixtures {
         pod.editMetadata().addToOwnerReferences(owner("ReplicaSet")).endMetadata();
         Container main =
                 new ContainerBuilder().withName("main").withImage("database").build();
-        pod.withNewSpec().withNodeName("node").withContainers(main).endSpec();
+        pod.withNewSpec().withNodeName("b").withContainers(main).endSpec();
         for (String claim : claims) {
             pod.editSpec()
                     .addNewVolume()

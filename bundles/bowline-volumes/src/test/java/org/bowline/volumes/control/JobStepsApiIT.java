@@ -151,7 +151,7 @@ class JobStepsApiIT extends VolumeScenario {
         createPod("database");
         Job.Item item = start(Job.Type.MOVE, "c").state().items().get(0);
 
-        new ClaimSwitch(api, lagging, a.binder, item, true, () -> {}).stopPods();
+        new ClaimSwitch(api, lagging, a.binder, item, Set.of(), () -> {}).stopPods();
 
         assertThat(pod.require().isMarkedForDeletion()).isFalse();
     }

@@ -19,9 +19,13 @@ import org.bowline.api.plan.Approval;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Job.Phase;
+import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what a plan checks, and when its job counts as completed. */
 class ReplacementsApiIT extends VolumeScenario {
@@ -131,6 +135,61 @@ class ReplacementsApiIT extends VolumeScenario {
 
         setReady(pod);
         assertThat(finish()).isEmpty();
+    }
+
+    @Test
+    void aRestoreDoesNotSwitchToALostHost() throws IOException {
+        snapshot("earlier");
+        startRestore("earlier", "c");
+        advanceTo(Phase.FINALISING);
+        powerOff(c);
+
+        assertThat(finish()).contains("unavailable");
+        assertThat(current()).isEqualTo(original);
+    }
+
+    @Test
+    void aRebindWaitsForItsPodsUntilTheirHostIsLost() throws IOException {
+        createPod("database", "data");
+        Job.Item item = new Job.Item(original, original, 0, ClaimSwitch.manifest(api, claim().require()));
+        a.jobs.start(Jobs.newId(), Job.replace(Job.Type.REBIND, namespace, List.of(item)), USER);
+
+        a.step(a.steps);
+        assertThat(lastJob().finished()).isFalse();
+
+        powerOff(b);
+        assertThat(finish()).contains("unavailable");
+    }
+
+    /** An etcd restore brings back the pods of the claim's earlier volumes. */
+    @Test
+    void aSwitchDoesNotWaitForAPodOnAnotherLostHost() throws IOException {
+        start(Job.Type.MOVE, "a");
+        advanceTo(Phase.SWITCHING);
+        Pod pod = Fixtures.pod(namespace, "database", "data");
+        pod.getSpec().setNodeName("c");
+        api.resource(pod).create();
+        SERVER.awaitState(state -> !state.pods().in(namespace).isEmpty());
+        powerOff(c);
+
+        assertThat(finish()).isEmpty();
+        assertThat(api.resource(pod).get()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SWITCHING", "REVERTING"})
+    void aBackupDoesNotWaitForAStuckJob(Phase phase) throws IOException {
+        String id = start(Job.Type.MOVE, "c").id();
+        advanceTo(Phase.FINALISING);
+        if (phase == Phase.REVERTING) {
+            a.jobs.cancel(id, USER);
+        }
+        advanceTo(phase);
+
+        BackupSelection backup = new BackupSelection(a.reader, a.jobs, a.catalog);
+        backup.takeSnapshots(a.snapshotter);
+
+        assertThat(backup.snapshots()).extracting(Snapshot::source).contains(current());
     }
 
     @Test
