@@ -24,6 +24,7 @@ import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
+import org.bowline.volumes.api.Origin;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -229,6 +230,10 @@ public final class SnapshotCatalog {
                 Snapshot.Contents contents,
                 Collection<HostId> holders) {
             assign(new Snapshot(++serial, name, trigger, source, contents, Map.of(), false), holders);
+            Origin origin = contents.origin();
+            if (trigger == Snapshot.Trigger.TRANSFER && origin != null) { // the volume was made from this data
+                changes.add(origins.put(source.volume(), origin));
+            }
         }
 
         public void addHolder(Snapshot snapshot, HostId host) {

@@ -27,13 +27,12 @@ public final class VolumeOrigins {
         slice = group.slice("volume-origins", Origin.class);
     }
 
-    /** A restored or moved volume starts with the origin of its first snapshot, which is the one it was made from. */
     public Optional<Origin> of(String volume) {
-        return slice.get(volume)
-                .map(Entry::value)
-                .or(() -> snapshots.get().ofVolume(volume).stream()
-                        .flatMap(snapshot -> snapshot.origin().stream())
-                        .findFirst());
+        return slice.get(volume).map(Entry::value);
+    }
+
+    Change put(String volume, Origin origin) {
+        return slice.put(volume, origin);
     }
 
     /**
@@ -44,11 +43,12 @@ public final class VolumeOrigins {
     public void set(Set<String> volumes, Origin origin, Predicate<String> exists) throws IOException {
         List<Change> changes = new ArrayList<>();
         for (String volume : slice.all().keySet()) {
-            if (!exists.test(volume)) {
+            // The new volume of a restore or a move has a snapshot before it is recorded.
+            if (!exists.test(volume) && snapshots.get().ofVolume(volume).isEmpty()) {
                 changes.add(slice.remove(volume));
             }
         }
-        volumes.forEach(volume -> changes.add(slice.put(volume, origin)));
+        volumes.forEach(volume -> changes.add(put(volume, origin)));
         group.commit(new Commit(changes, List.of(), Actor.SYSTEM));
     }
 }

@@ -8,11 +8,13 @@ import static org.bowline.volumes.TestCluster.B;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.bowline.api.group.Member;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.TestHost;
 import org.bowline.volumes.TestCluster;
+import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,18 @@ class SnapshotCatalogTest {
         });
 
         assertThat(catalog.index().all()).extracting(Snapshot::name).containsExactly("last", "concurrent", "first");
+    }
+
+    @Test
+    void aMovedVolumeKeepsItsOriginWithoutItsSnapshots() throws IOException {
+        Origin origin = new Origin("first", "shop", "shop", "1.0.0", 1, Instant.EPOCH);
+        catalog.edit(edit -> edit.add(
+                "move", Trigger.TRANSFER, template.source(), template.contents().withOrigin(origin), List.of(A)));
+        catalog.origins().set(Set.of("other"), origin, volume -> false); // before the claim has switched
+
+        catalog.edit(edit -> catalog.index().all().forEach(edit::remove));
+
+        assertThat(catalog.origins().of(template.source().volume())).contains(origin);
     }
 
     @Test
