@@ -184,7 +184,7 @@ public abstract class ModuleFixture {
 
     private KubernetesAccess access(Node self) {
         return TestServices.proxy(KubernetesAccess.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "clusterId" -> Optional.of(clusterId);
+            case "clusterId" -> Optional.of(clusterId).filter(id -> !id.isEmpty());
             case "api" -> {
                 RefusedException.throwIf(unavailable);
                 yield api;
@@ -199,6 +199,10 @@ public abstract class ModuleFixture {
             case "nodes" -> List.of(self);
             default -> throw new UnsupportedOperationException(method.getName());
         });
+    }
+
+    protected void enableSnapshots() {
+        data.bindVolumes(snapshots);
     }
 
     protected void configure(boolean requireSignature, int keepVersions) {
@@ -230,7 +234,7 @@ public abstract class ModuleFixture {
         return applications.upgrade(shop, request("2.0.0", values, 120), USER);
     }
 
-    Applications.Proposal rollback(boolean withData) throws IOException {
+    protected Applications.Proposal rollback(boolean withData) throws IOException {
         return applications.rollback(shop, Optional.empty(), withData, Optional.empty(), USER);
     }
 

@@ -95,14 +95,19 @@ public final class OriginController implements AutoCloseable {
             return ReconcileLoop.IDLE;
         }
         try {
-            if (!view.voter() && !view.voters().contains(view.self())) {
+            boolean voter = view.voter() || view.voters().contains(view.self());
+            boolean hasCluster = kubernetes.clusterId().isPresent();
+            if (!voter) {
                 files.deleteIfDemoted(view.id());
-                return ReconcileLoop.IDLE;
+            } else if (!hasCluster && view.leads()) {
+                files.keepAfterDemotion();
             }
-            if (kubernetes.clusterId().isPresent()) {
+            if (voter && hasCluster) {
                 reconcile(view, kubernetes.state());
             } else if (!files.ids().isEmpty()) {
                 deleteUnused(List.of());
+            } else {
+                unusedSince.clear();
             }
             return unusedSince.isEmpty() ? ReconcileLoop.IDLE : GRACE;
         } catch (IOException e) {

@@ -41,7 +41,9 @@ public final class OriginRules {
                     .creatorOf(revision.number())
                     .map(Finished::succeeded)
                     .orElseGet(revision::wasDeployed);
-            if (revision.uid().equals(origin.id())
+            // An etcd snapshot from the middle of an upgrade has the revision, but its predecessor is still deployed.
+            boolean applied = revision.wasDeployed() || state.deployed() == 0;
+            if ((applied && revision.uid().equals(origin.id()))
                     || (succeeded && revision.createdAt().isAfter(origin.created()))) {
                 return false;
             }

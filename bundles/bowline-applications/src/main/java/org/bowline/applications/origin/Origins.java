@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered;
@@ -35,6 +36,9 @@ import org.osgi.service.component.annotations.Reference;
         immediate = true,
         service = {Origins.class, VolumeUser.class})
 public final class Origins implements VolumeUser {
+    /** The data of a claim, in its volume or in a snapshot. */
+    private record ClaimData(String claim, Origin origin) {}
+
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
     private final ApplicationOperations operations;
@@ -87,8 +91,8 @@ public final class Origins implements VolumeUser {
         Revision revision = releases.read(deployed);
         Set<String> volumes = new HashSet<>();
         for (Volume volume : candidates) {
-            Optional<Origin> ahead = volume.origin().filter(origin -> OriginRules.isAhead(origin, state));
-            if (confirmed || ahead.isEmpty() || compare(ahead.get(), revision).isEmpty()) {
+            Optional<Origin> origin = volume.origin();
+            if (confirmed || origin.isEmpty() || mayReplace(origin.get(), state, revision)) {
                 volumes.add(volume.id());
             }
         }
@@ -96,6 +100,15 @@ public final class Origins implements VolumeUser {
             store.put(deployed.uid(), KeptValues.of(revision));
             data.requireVolumes().setOrigin(volumes, OriginRules.originOf(deployed, revision));
         }
+    }
+
+    private boolean mayReplace(Origin origin, ReleaseState state, Revision revision) throws IOException {
+        if (!OriginRules.isOf(origin, state.application().release())) {
+            // Two releases can declare one claim. They would replace each other in every round.
+            return releases.cached(new ReleaseName(origin.namespace(), origin.application()))
+                    .isEmpty();
+        }
+        return !OriginRules.isAhead(origin, state) || compare(origin, revision).isEmpty();
     }
 
     /** Returns the volumes that the deployed revision uses, but is not the origin of. */
@@ -119,17 +132,29 @@ public final class Origins implements VolumeUser {
         Volumes volumes = data.requireVolumes();
         ReleaseName release = state.application().release();
         boolean installed = state.current().isPresent();
-        Optional<Origin> ofVolume = volumes.current().stream()
-                .flatMap(volume -> volume.origin().stream())
-                .filter(origin -> installed ? OriginRules.isAhead(origin, state) : OriginRules.isOf(origin, release))
-                .max(Comparator.comparing(Origin::created).thenComparing(Origin::revision));
+        Comparator<Origin> byAge = Comparator.comparing(Origin::created).thenComparing(Origin::revision);
+        Optional<Origin> ofVolume = firstWithValues(volumes.current().stream()
+                .flatMap(volume -> volume.origin().map(origin -> new ClaimData(volume.claim(), origin)).stream())
+                .filter(one ->
+                        installed ? OriginRules.isAhead(one.origin(), state) : OriginRules.isOf(one.origin(), release))
+                .sorted(Comparator.comparing(ClaimData::origin, byAge.reversed())));
         if (ofVolume.isPresent() || installed || !state.application().isGone(volumes.current())) {
             return ofVolume;
         }
-        return volumes.snapshots().stream()
-                .flatMap(snapshot -> snapshot.origin().stream())
-                .filter(origin -> OriginRules.isOf(origin, release))
-                .findFirst();
+        return firstWithValues(volumes.snapshots().stream()
+                .flatMap(snapshot -> snapshot.origin().map(origin -> new ClaimData(snapshot.claim(), origin)).stream())
+                .filter(one -> OriginRules.isOf(one.origin(), release)));
+    }
+
+    /** Skips data that was restored into another claim, because the application will not run on that copy. */
+    private Optional<Origin> firstWithValues(Stream<ClaimData> candidates) throws IOException {
+        for (ClaimData candidate : candidates.distinct().toList()) {
+            Optional<KeptValues> kept = store.get(candidate.origin().id());
+            if (kept.isPresent() && kept.get().hasClaim(candidate.claim())) {
+                return Optional.of(candidate.origin());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the values that the next revision starts from. */

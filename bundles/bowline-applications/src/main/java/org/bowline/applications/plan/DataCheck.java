@@ -73,7 +73,17 @@ public final class DataCheck {
         }
     }
 
-    Volumes.Restore planRestore(Application application, String snapshot) throws IOException {
+    /** After an etcd restore, the snapshot before an upgrade can have the data of a later revision. */
+    Volumes.Restore planRestore(PlanBuilder plan, Application application, String snapshot, Revision to)
+            throws IOException {
+        for (Volumes.SavedData saved : volumes().snapshots()) {
+            Optional<Origin> origin = saved.origin();
+            if (origin.isPresent()
+                    && saved.name().equals(snapshot)
+                    && to.rendered().hasClaim(saved.claim())) {
+                origins.compare(origin.get(), to).forEach(text -> plan.warn(saved.claim() + ": " + text));
+            }
+        }
         return data.planRestore(application, snapshot);
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.applications.plan;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -185,7 +186,17 @@ final class PlanBuilder {
         return erased;
     }
 
+    /** Returns whether the chart's Secrets have a password that no value provides. */
+    private boolean hasOwnPasswords() {
+        Collection<String> values = from.values().secrets().values();
+        return from.rendered().secrets().stream().anyMatch(secret -> !secret.isEmpty() && !values.contains(secret));
+    }
+
     Plan buildUninstall() {
+        if (!installedClaims().isEmpty() && hasOwnPasswords()) {
+            warn(
+                    "The chart's Secrets contain passwords that are not among your values. If the chart generated them, save them first, because the data may need them");
+        }
         Plan.Builder plan = header(from.version()).include(findings.build());
         compareObjects(plan, Rendered.NONE);
         return plan.build();

@@ -212,7 +212,7 @@ public final class Planner {
         if (!signed && requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }
-        SnapshotUse snapshot = planData(plan, state.application(), to.number(), withData);
+        SnapshotUse snapshot = planData(plan, state.application(), to, withData);
         return new Planned(
                 plan.build(
                         to.version(),
@@ -231,7 +231,7 @@ public final class Planner {
     }
 
     /** Returns the snapshot that a rollback restores, if any. */
-    private SnapshotUse planData(PlanBuilder plan, Application application, int revision, boolean withData)
+    private SnapshotUse planData(PlanBuilder plan, Application application, Revision to, boolean withData)
             throws IOException {
         if (!withData) {
             if (!plan.from().rendered().claims().isEmpty()) {
@@ -240,12 +240,12 @@ public final class Planner {
             return SnapshotUse.NONE;
         }
         String snapshot = application
-                .lastSnapshotOf(revision)
+                .lastSnapshotOf(to.number())
                 .orElseThrow(() -> new RefusedException(
                         Refusal.NOT_FOUND,
-                        "No snapshot was taken when revision " + revision
+                        "No snapshot was taken when revision " + to.number()
                                 + " was replaced. Roll back without data, and use volume:restore"));
-        Volumes.Restore restore = data.planRestore(application, snapshot);
+        Volumes.Restore restore = data.planRestore(plan, application, snapshot, to);
         plan.include(restore.plan());
         plan.warn("The application is down during the rollback, and the chart's rollback hooks are skipped");
         return new SnapshotUse(snapshot, restore.targets());

@@ -35,6 +35,14 @@ class OriginRulesTest {
     }
 
     @Test
+    void dataIsAheadOfAnEtcdSnapshotFromTheMiddleOfItsUpgrade() {
+        assertThat(isAheadOf(NEW, stored(2, "pending-upgrade"), stored(1, "deployed")))
+                .isTrue();
+        assertThat(isAheadOf(NEW, stored(2, "uninstalling"), stored(1, "superseded")))
+                .isFalse();
+    }
+
+    @Test
     void aFailedUpgradeDoesNotCatchUpWithTheData() {
         assertThat(isAheadOf(NEW.finish(Fixtures.rolledBack(1)), LATER, stored(1, "superseded")))
                 .isTrue();

@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.applications.Fixtures;
 import org.bowline.applications.ModuleFixture;
+import org.bowline.applications.helm.Releases;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ReleaseState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes;
@@ -21,6 +27,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class OriginsApiIT extends ModuleFixture {
     @RegisterExtension
     static final TestApiServer SERVER = serverWithControllers();
+
+    private static final String ROWS = "{kind: PersistentVolumeClaim, metadata: {name: rows}}";
 
     private Duration now = Duration.ZERO;
     private String claim;
@@ -98,15 +106,21 @@ class OriginsApiIT extends ModuleFixture {
         origins.updateIdle(SERVER.state());
         eventually(() ->
                 assertThat(monitor.find(shop.toString()).problems().toString()).contains("shop 2.0.0"));
+        enableSnapshots();
+        Origin ahead = origin();
         complete(upgrade(""));
 
         assertThat(applied()).containsEntry("password", "hunter22");
         eventually(() -> assertThat(monitor.find(shop.toString()).problems()).isEmpty());
+
+        saved.add(new Volumes.SavedData(claim, lastRun().state().request().snapshot(), Optional.of(ahead)));
+        assertThat(rollback(true).plan().warnings().toString())
+                .contains("the data of version 2.0.0", "another value of password");
     }
 
     @Test
     void theValuesOfAForeignRevisionAreReplicatedUntilNothingNeedsThem() throws IOException {
-        storeRevision(1, "deployed", "{kind: PersistentVolumeClaim, metadata: {name: rows}}");
+        storeRevision(1, "deployed", ROWS);
         try (OriginController controller = controller()) {
             controller.round();
             Origin origin = origin();
@@ -125,6 +139,73 @@ class OriginsApiIT extends ModuleFixture {
             controller.round();
             assertThat(new ValueStore(kubernetes, files).get(origin.id())).isEmpty();
         }
+    }
+
+    @Test
+    void valuesAreInheritedNeitherFromACopyNorIfTheyAreLost() throws IOException {
+        storeRevision(1, "deployed", ROWS);
+        origins.confirm(shop);
+        Origin first = origin();
+        ReleaseState uninstalled = new ReleaseState(slice.get(shop), List.of());
+        volumes.clear();
+        data.requireVolumes().setOrigin(Set.of(provision("copy", "copy").id()), first);
+        assertThat(origins.inherited(uninstalled)).isEmpty();
+
+        saved.add(new Volumes.SavedData(claim, "monday", Optional.of(first)));
+        assertThat(origins.inherited(uninstalled)).contains(first);
+        loseSecret(first);
+        files.delete(first.id());
+        assertThat(origins.inherited(uninstalled)).isEmpty();
+    }
+
+    @Test
+    void twoReleasesThatDeclareOneClaimDoNotTakeTurnsAsItsOrigin() throws IOException {
+        storeRevision(1, "deployed", ROWS);
+        origins.confirm(shop);
+        Origin first = origin();
+        String sameClaim =
+                "{kind: PersistentVolumeClaim, metadata: {name: rows, namespace: %s}}".formatted(shop.namespace());
+        shop = new ReleaseName(SERVER.newNamespace(), "shop");
+        storeRevision(1, "deployed", sameClaim);
+
+        origins.update(ReleaseState.read(shop, slice, new Releases(kubernetes)));
+
+        assertThat(origin()).isEqualTo(first);
+    }
+
+    @Test
+    void theLastLeaderOfADeletedClusterKeepsTheNeededValuesWhenItIsDemoted() throws IOException {
+        storeRevision(1, "deployed", ROWS);
+        origins.confirm(shop);
+        try (OriginController controller = controller()) {
+            controller.round();
+            clusterId = "";
+            controller.round();
+            group.setDesiredVoters(Set.of(Fixtures.HOST));
+            assertThat(group.view().voter()).isFalse();
+            controller.round();
+            assertThat(files.ids()).containsExactly(origin().id());
+
+            volumes.clear();
+            controller.round();
+            now = Duration.ofDays(1);
+            controller.round();
+            assertThat(files.ids()).isEmpty();
+        }
+    }
+
+    @Test
+    void uninstallingWarnsAboutPasswordsThatAreNotValues() throws IOException {
+        String secret = "{kind: Secret, metadata: {name: db}, stringData: {password: %s}}";
+        storeRevision(1, "deployed", ROWS, secret.formatted("hunter22"));
+        assertThat(uninstall().plan().warnings()).isEmpty();
+
+        storeRevision(2, "deployed", ROWS, secret.formatted("r4nd0m"));
+        assertThat(uninstall().plan().warnings())
+                .singleElement()
+                .asString()
+                .contains("passwords")
+                .doesNotContain("r4nd0m");
     }
 
     @Test
