@@ -16,6 +16,7 @@ import org.bowline.base.json.Json;
 public record NodeReports(Presence presence) {
     private static final String KEY = "kubernetes";
     private static final String VIRTUAL_IP = "virtual-ip";
+    private static final String EPOCH = "kubernetes-epoch";
     private static final int MAX_PROBLEM = 200; // characters
 
     /**
@@ -55,6 +56,11 @@ public record NodeReports(Presence presence) {
         presence.publish(VIRTUAL_IP, address.getBytes(StandardCharsets.US_ASCII));
     }
 
+    /** Publishes the epoch of the latest recovery after which this node's API server has responded. */
+    public void publishEpoch(long epoch) {
+        presence.publish(EPOCH, Long.toString(epoch).getBytes(StandardCharsets.US_ASCII));
+    }
+
     /** Returns the current reports. This copies the presence table, so use one snapshot for related lookups. */
     public Snapshot snapshot() {
         return new Snapshot(presence.reports());
@@ -88,6 +94,13 @@ public record NodeReports(Presence presence) {
             return spec.controlPlane().stream()
                     .filter(node -> of(node).runs(component))
                     .toList();
+        }
+
+        /** Returns whether the API server of a reachable control-plane node has responded after that recovery. */
+        public boolean hasServed(NodeSpec spec, long epoch) {
+            return spec.controlPlane().stream()
+                    .flatMap(node -> reachable(node).flatMap(report -> report.text(EPOCH)).stream())
+                    .anyMatch(Long.toString(epoch)::equals);
         }
 
         private Optional<PresenceReport> reachable(Peer node) {

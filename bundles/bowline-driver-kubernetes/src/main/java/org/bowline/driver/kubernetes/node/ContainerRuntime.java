@@ -72,8 +72,7 @@ record ContainerRuntime(NodePaths paths) {
             AtomicFiles.replace(file, epoch.getBytes(StandardCharsets.US_ASCII));
         }
         long started = Long.parseLong(Files.readString(file));
-        return recovery.filter(latest -> !latest.snapshot().isEmpty() && latest.epoch() > started)
-                .isPresent();
+        return recovery.filter(latest -> latest.restoreEpoch() > started).isPresent();
     }
 
     Optional<String> problem() {

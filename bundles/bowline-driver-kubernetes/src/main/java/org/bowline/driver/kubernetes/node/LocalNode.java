@@ -289,10 +289,16 @@ public final class LocalNode {
 
     /**
      * Running containers may have another version, password or volume than the restored objects specify. They are
-     * stopped only once the API responds, so that a restore that fails does not take the applications down.
+     * stopped only once the restored API responds, so that a restore that fails does not take the applications down. A
+     * worker can still reach the old API for a moment.
      */
     private void restartAfterRestore(NodeSpec spec, Optional<Recovery> recovery) throws IOException {
-        if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery)) {
+        long epoch = recovery.map(Recovery::epoch).orElse(0L);
+        if (spec.isControlPlane()) {
+            reports.publishEpoch(epoch);
+        }
+        if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery)
+                && (spec.isControlPlane() || reports.snapshot().hasServed(spec, epoch))) {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);
             publish(spec, activity);

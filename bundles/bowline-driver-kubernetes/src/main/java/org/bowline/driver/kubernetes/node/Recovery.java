@@ -10,5 +10,7 @@ import org.bowline.api.identity.HostId;
  * @param epoch increases with each request
  * @param seed the node whose data is kept; all other members join it without data
  * @param snapshot the name of the seed's snapshot to restore; empty to keep its current data
+ * @param restoreEpoch the epoch of the latest request that named a snapshot, which a node may have missed; 0 if none
+ *     did
  */
-public record Recovery(String cluster, long epoch, HostId seed, String snapshot) {}
+public record Recovery(String cluster, long epoch, HostId seed, String snapshot, long restoreEpoch) {}

@@ -46,7 +46,9 @@ public final class RecoveryRequests {
         GroupView view = group.view();
         // The generation orders two recoveries that were made without knowledge of each other.
         long last = Math.max(view.generation() * EPOCHS_PER_GENERATION, epoch(cluster));
-        Recovery recovery = new Recovery(cluster, last + 1, view.self(), snapshot);
+        long restoreEpoch =
+                snapshot.isEmpty() ? latest(cluster).map(Recovery::restoreEpoch).orElse(0L) : last + 1;
+        Recovery recovery = new Recovery(cluster, last + 1, view.self(), snapshot, restoreEpoch);
         group.commit(new Commit(List.of(slice.put(KEY, recovery)), List.of(unchanged), actor));
     }
 }

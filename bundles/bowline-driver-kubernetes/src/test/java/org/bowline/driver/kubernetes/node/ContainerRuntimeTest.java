@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ContainerRuntimeTest {
     @Test
     void onlyContainersFromBeforeARestoreAreOutdated(@TempDir Path before, @TempDir Path after) throws IOException {
-        Optional<Recovery> quorum = Optional.of(new Recovery("edge", 1, TestNodes.FIRST.host(), ""));
-        Optional<Recovery> restore = Optional.of(new Recovery("edge", 2, TestNodes.FIRST.host(), "000001-manual"));
+        Optional<Recovery> quorum = Optional.of(new Recovery("edge", 1, TestNodes.FIRST.host(), "", 0));
+        Optional<Recovery> restore = Optional.of(new Recovery("edge", 2, TestNodes.FIRST.host(), "000001-manual", 2));
         assertThat(ContainerRuntime.predatesRestore(before, Optional.empty())).isFalse();
         assertThat(ContainerRuntime.predatesRestore(before, quorum)).isFalse();
 
@@ -21,6 +21,10 @@ class ContainerRuntimeTest {
             assertThat(ContainerRuntime.predatesRestore(before, restore)).isTrue();
             assertThat(ContainerRuntime.predatesRestore(after, restore)).isFalse();
         }
+
+        Optional<Recovery> later = Optional.of(new Recovery("edge", 3, TestNodes.FIRST.host(), "", 2));
+        assertThat(ContainerRuntime.predatesRestore(before, later)).isTrue();
+        assertThat(ContainerRuntime.predatesRestore(after, later)).isFalse();
     }
 
     private static final String SHIM = "/usr/bin/containerd-shim-runc-v2 -namespace k8s.io"

@@ -45,9 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Recovers the first node's member. A script replaces etcdctl, and one agent simulates all other nodes. */
 class EtcdMemberTest {
     private static final String SNAPSHOT = "000001-manual";
-    private static final Recovery KEEP = new Recovery(TestCluster.ID, 7, FIRST.host(), "");
-    private static final Recovery RESTORE = new Recovery(TestCluster.ID, 7, FIRST.host(), SNAPSHOT);
-    private static final Recovery REJOIN = new Recovery(TestCluster.ID, 7, SECOND.host(), "");
+    private static final Recovery KEEP = new Recovery(TestCluster.ID, 7, FIRST.host(), "", 0);
+    private static final Recovery RESTORE = new Recovery(TestCluster.ID, 7, FIRST.host(), SNAPSHOT, 7);
+    private static final Recovery REJOIN = new Recovery(TestCluster.ID, 7, SECOND.host(), "", 0);
     private static final String ETCDCTL = """
             #!/bin/sh -e
             if [ "$3" = --help ]; then echo --bump-revision; exit; fi
@@ -155,14 +155,14 @@ class EtcdMemberTest {
         member().advance(spec, EtcdState.LEADER);
         assertThat(config).contains("force-new-cluster: false");
         assertThat(List.of(6L, 7L, 8L)).filteredOn(member()::isCurrent).containsExactly(7L);
-        assertThat(member().needs(new Recovery(TestCluster.ID, 6, SECOND.host(), "")))
+        assertThat(member().needs(new Recovery(TestCluster.ID, 6, SECOND.host(), "", 0)))
                 .isFalse();
         assertThat(log).hasContent("original");
     }
 
     @Test
     void anotherNodeSetsItsDataAsideOnlyAfterItHasBeenAdmitted() throws IOException {
-        recover(new Recovery(TestCluster.ID, 6, FIRST.host(), ""));
+        recover(new Recovery(TestCluster.ID, 6, FIRST.host(), "", 0));
         admits = false;
         assertThatThrownBy(() -> recover(REJOIN)).isInstanceOf(NotReadyException.class);
         assertThat(log).hasContent("original");

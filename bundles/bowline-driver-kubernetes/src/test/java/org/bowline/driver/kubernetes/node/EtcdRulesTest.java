@@ -33,8 +33,8 @@ class EtcdRulesTest {
 
     @Test
     void onlyASeedThatStillHasTheRequestedDataBecomesTheFirstMember() {
-        Recovery keep = new Recovery("c1", 1, FIRST.host(), "");
-        Recovery restore = new Recovery("c1", 1, FIRST.host(), "000001-manual");
+        Recovery keep = new Recovery("c1", 1, FIRST.host(), "", 0);
+        Recovery restore = new Recovery("c1", 1, FIRST.host(), "000001-manual", 1);
 
         assertThat(EtcdRules.part(keep, FIRST.host(), true, false)).isEqualTo(Part.KEEP_DATA);
         assertThat(EtcdRules.part(keep, FIRST.host(), false, false)).isEqualTo(Part.REJOIN);

@@ -181,7 +181,7 @@ class RecoveriesTest {
         assertThat(recoveries.operations()).extracting(Operation::status).containsExactly(Operation.Status.COMPLETED);
         assertThat(group.view().generation()).isEqualTo(generation);
         assertThat(requests.latest(TestCluster.ID))
-                .contains(new Recovery(TestCluster.ID, generation * 1000 + 1, SECOND.host(), ""));
+                .contains(new Recovery(TestCluster.ID, generation * 1000 + 1, SECOND.host(), "", 0));
         assertThat(requests.latest("another")).isEmpty();
     }
 
@@ -342,5 +342,16 @@ class RecoveriesTest {
         cluster.stopAgent(WORKER);
 
         assertThat(refusal("")).isEmpty();
+    }
+
+    @Test
+    void aRecoveryRemembersTheRestoreBeforeIt() throws IOException {
+        becomeVoter();
+        requests.commit(TestCluster.ID, SNAPSHOT, Actor.SYSTEM);
+        long restore = requests.epoch(TestCluster.ID);
+
+        requests.commit(TestCluster.ID, "", Actor.SYSTEM);
+
+        assertThat(requests.latest(TestCluster.ID).map(Recovery::restoreEpoch)).contains(restore);
     }
 }
