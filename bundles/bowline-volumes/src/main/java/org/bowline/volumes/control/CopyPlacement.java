@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotRetention;
 
@@ -80,7 +81,11 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
         if (missing <= 0) {
             return List.of();
         }
-        return cluster.copyTargets(snapshot.source(), Integer.MAX_VALUE).stream()
+        List<HostId> targets = cluster.copyTargets(snapshot.source(), Integer.MAX_VALUE);
+        if (targets.isEmpty()) { // at most the volume's own host is left, which may have given up its copy
+            targets = cluster.available().map(Node::host).toList();
+        }
+        return targets.stream()
                 .filter(host -> !current.contains(host))
                 .limit(missing)
                 .toList();

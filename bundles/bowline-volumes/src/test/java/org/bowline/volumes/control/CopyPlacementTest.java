@@ -252,4 +252,14 @@ class CopyPlacementTest {
 
         assertThat(place().get(snapshot)).containsOnly(A, B, C);
     }
+
+    @Test
+    void theVolumesOwnHostTakesACopyBackIfItIsTheLastNode() {
+        Snapshot evicted = cluster.add(SCHEDULED, 16, B);
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.nodes.retainAll(List.of(A, B));
+        cluster.leaving.add(B);
+
+        assertThat(place().get(evicted)).containsOnly(A, B);
+    }
 }
