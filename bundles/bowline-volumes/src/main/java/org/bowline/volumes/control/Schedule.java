@@ -86,9 +86,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
         if (newest.isEmpty()) {
             return untilFirst(volume);
         }
-        if (newest.get().trigger() == Trigger.RELEASED) {
-            return Duration.ZERO; // it is in use again, so that snapshot must not pass for its last state
-        }
+
         return cluster.policy().interval().minus(newest.get().age(now));
     }
 

@@ -19,11 +19,13 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.jspecify.annotations.Nullable;
@@ -175,6 +177,7 @@ public final class SnapshotController {
             return scheduled.startDue(schedule);
         }
         try {
+            demoteLastSnapshots(cluster);
             Duration nextRestore = startRestores(schedule);
             Duration nextSnapshot = scheduled.startDue(schedule);
             Duration nextEviction = placeCopies(cluster);
@@ -183,6 +186,26 @@ public final class SnapshotController {
             LOG.warn("Cannot maintain the snapshots; will retry: {}", SnapshotRefusals.detail(e));
             return RETRY_DELAY;
         }
+    }
+
+    /**
+     * A volume that is in use again has no last state. A move takes its last snapshot while the claim is still bound.
+     */
+    private void demoteLastSnapshots(ClusterVolumes cluster) throws IOException {
+        Set<Source> bound = cluster.volumes().all().stream()
+                .filter(Volume::isBound)
+                .map(Volume::source)
+                .collect(Collectors.toSet());
+        catalog.edit(edit -> {
+            List<Snapshot> outdated =
+                    catalog.index().find(one -> one.trigger() == Trigger.RELEASED && bound.contains(one.source()));
+            Set<String> busy = jobs.busyClaims();
+            for (Snapshot snapshot : outdated) {
+                if (!edit.isFull() && !busy.contains(snapshot.source().claim())) {
+                    edit.setTrigger(snapshot, Trigger.SCHEDULED);
+                }
+            }
+        });
     }
 
     private Duration startRestores(Schedule schedule) throws IOException {

@@ -50,7 +50,9 @@ public record Snapshot(
         /** Imported from a site backup. The volume is restored from it automatically. */
         @JsonProperty("backup")
         BACKUP,
-        /** The last state of a volume that its claim no longer uses. */
+        /**
+         * The last state of a volume that its claim no longer uses. It becomes SCHEDULED if the volume is used again.
+         */
         @JsonProperty("released")
         RELEASED,
         /** Listed again after a takeover. Only its holder vouches for it, so it is restored only by name. */

@@ -262,6 +262,12 @@ public final class SnapshotCatalog {
             }
         }
 
+        public void setTrigger(Snapshot old, Snapshot.Trigger trigger) {
+            Snapshot next = new Snapshot(
+                    old.number(), old.name(), trigger, old.source(), old.contents(), old.holders(), old.copied());
+            changes.add(snapshots.put(Long.toString(old.number()), next));
+        }
+
         /** Deletes a snapshot from all hosts. */
         public void remove(Snapshot snapshot) {
             changes.add(snapshots.remove(Long.toString(snapshot.number())));

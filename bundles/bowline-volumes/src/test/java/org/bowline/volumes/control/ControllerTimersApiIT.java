@@ -114,4 +114,17 @@ class ControllerTimersApiIT extends VolumeScenario {
         assertThat(a.jobs.unfinished()).hasSize(1);
         assertThat(a.catalog.failure(namespace)).isEmpty();
     }
+
+    @Test
+    void aLastSnapshotIsOutdatedByRenewedUseEvenIfNoOtherCanBeTaken() throws IOException {
+        a.snapshotter.take(List.of(original), "last", Snapshot.Trigger.RELEASED, () -> {});
+        Snapshot last = a.catalog.index().newest(original).orElseThrow();
+        powerOff(b);
+
+        roundAt(0);
+
+        assertThat(a.catalog.index().newestIs(original, Snapshot.Trigger.RELEASED))
+                .isFalse();
+        assertThat(a.catalog.get(last.number()).holders()).isEqualTo(last.holders());
+    }
 }

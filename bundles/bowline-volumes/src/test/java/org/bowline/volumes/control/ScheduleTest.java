@@ -89,15 +89,12 @@ class ScheduleTest {
     }
 
     @Test
-    void anUnusedVolumeGetsALastSnapshotAndAnotherAsSoonAsItIsUsedAgain() {
+    void anUnusedVolumeGetsOneLastSnapshot() {
         change(Use.UNUSED, VolumeIndex.Fault.NONE);
         cluster.add(SCHEDULED, 2, A);
         assertThat(schedule().snapshots()).containsExactly(in(0, RELEASED, cluster.data));
         cluster.add(RELEASED, 1, A);
         assertThat(schedule().snapshots()).isEmpty();
-
-        change(Use.BOUND, VolumeIndex.Fault.NONE);
-        assertThat(schedule().snapshots()).containsExactly(in(0, SCHEDULED, cluster.data));
     }
 
     @Test
