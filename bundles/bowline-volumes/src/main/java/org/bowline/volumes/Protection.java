@@ -129,13 +129,24 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
     }
 
     private Verdict unused() {
-        if (!failure.isEmpty() && !cluster.snapshots().newestIs(volume.source(), Trigger.RELEASED)) {
-            return Verdict.problem(
-                    State.UNUSED,
-                    describe("has no snapshot of its last state"),
-                    "Check " + hostName() + " and its free disk space. The snapshot is retried automatically.");
+        Source source = volume.source();
+        boolean saved = cluster.snapshots()
+                .newest(source)
+                .filter(last ->
+                        last.trigger() == Trigger.RELEASED && cluster.copies().isAvailable(last))
+                .isPresent();
+        if (!saved && !cluster.policy().excludes(source.namespace())) {
+            return failure.isEmpty() && cluster.copies().isReachable(source.host())
+                    ? Verdict.expected(State.UNUSED, "The last snapshot is pending")
+                    : Verdict.problem(
+                            State.UNUSED,
+                            describe("has no reachable snapshot of its last state"),
+                            "Check " + hostName() + " and its free disk space. The snapshot is retried automatically.");
         }
-        return Verdict.expected(State.UNUSED, "A new claim with this name gets this data");
+        boolean outside = !cluster.nodes().isEmpty() && cluster.isGone(source.host());
+        String condition =
+                outside ? ", once " + hostName() + " is a working node or you move or restore the volume" : "";
+        return Verdict.expected(State.UNUSED, "A new claim with this name gets this data" + condition);
     }
 
     private Verdict unrecorded() {

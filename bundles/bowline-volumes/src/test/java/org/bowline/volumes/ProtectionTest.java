@@ -207,4 +207,30 @@ class ProtectionTest {
         cluster.failing.add(B);
         assertThat(problem().fix()).contains("recovered", "edge-b");
     }
+
+    @Test
+    void anUnusedVolumeShowsThatItsLastSnapshotIsOutstanding() {
+        setFault(Use.UNUSED, Fault.NONE);
+        cluster.nodes.clear();
+        cluster.add(SCHEDULED, 9, A, B);
+        assertThat(status(0, "").note()).contains("pending");
+
+        cluster.lost.add(A);
+        assertThat(problem().detail()).contains("last state");
+
+        cluster.add(RELEASED, 1, A);
+        assertThat(problem().detail()).contains("last state");
+
+        cluster.add(RELEASED, 0, A, B);
+        assertThat(status(0, "").problem()).isEmpty();
+    }
+
+    @Test
+    void anUnusedVolumeOutsideTheClusterIsNotPromisedToANewClaim() {
+        setFault(Use.UNUSED, Fault.NONE);
+        cluster.add(RELEASED, 1, A, B);
+        cluster.nodes.remove(A);
+
+        assertThat(status(0, "").note()).contains("edge-a");
+    }
 }
