@@ -12,9 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
+import org.bowline.api.transport.Frames;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.json.Json;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.tree.Compression;
 import org.bowline.volumes.tree.TreeWalk;
@@ -31,6 +35,18 @@ final class ChunkProtocol {
     private static final int HASH = 32; // bytes
 
     private ChunkProtocol() {}
+
+    /** Opens a channel for requests, which the holder answers once its catalog has reached the serial number. */
+    static Channel open(Peers peers, HostId holder, long serial) throws IOException {
+        Channel channel = peers.open(holder, NAME);
+        try {
+            Frames.send(channel, Json.bytes(serial));
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
 
     /** Answers requests until the client closes the channel, which ends in an exception. */
     static void serve(Channel channel, ChunkStore store, Set<Digest> allowedRoots) throws IOException {

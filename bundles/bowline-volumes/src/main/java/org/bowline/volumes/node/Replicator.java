@@ -312,8 +312,7 @@ public final class Replicator implements ProtocolHandler {
 
     private void fetchFrom(HostId source, ChunkStore store, Snapshot snapshot) throws IOException {
         long start = System.nanoTime();
-        try (Channel channel = peers.open(source, ChunkProtocol.NAME)) {
-            Frames.send(channel, Json.bytes(catalog.serial()));
+        try (Channel channel = ChunkProtocol.open(peers, source, catalog.serial())) {
             ChunkProtocol.fetch(channel, store, snapshot.root(), () -> {
                 if (closed || System.nanoTime() - start > TURN.toNanos()) {
                     throw closed

@@ -15,8 +15,6 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.transport.Channel;
-import org.bowline.api.transport.Frames;
-import org.bowline.base.json.Json;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
@@ -136,13 +134,6 @@ public final class SnapshotFiles {
     }
 
     private Channel connect(HostId holder) throws IOException {
-        Channel channel = peers.open(holder, ChunkProtocol.NAME);
-        try {
-            Frames.send(channel, Json.bytes(0)); // without a quorum, the holder could not catch up with a serial number
-            return channel;
-        } catch (IOException e) {
-            channel.close();
-            throw e;
-        }
+        return ChunkProtocol.open(peers, holder, 0); // without a quorum, the holder could not catch up
     }
 }
