@@ -148,6 +148,19 @@ final class BackupParts {
                 .toList();
     }
 
+    /** Like {@link #toRestore}, but refuses if a {@code SITE} part would not be checked by its module. */
+    List<BackupPart> toVerify(BackupManifest manifest, boolean wholeSite) throws RefusedException {
+        List<BackupPart> parts = toRestore(manifest, wholeSite);
+        BackupManifest.Site site = manifest.site();
+        for (BackupPart part : parts) {
+            if (part instanceof Absent && site != null && site.parts().contains(part.directory())) {
+                throw new RefusedException(
+                        Refusal.BEING_UPDATED, "The module that verifies data/" + part.directory() + " is not running");
+            }
+        }
+        return parts;
+    }
+
     /** Returns the parts listed in the manifest, each with the rules that apply on this host. */
     synchronized List<BackupPart> toRestore(BackupManifest manifest, boolean site) {
         List<String> skipped =

@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.bowline.api.RefusalType;
@@ -108,13 +110,40 @@ final class BackupReader implements Closeable {
         });
     }
 
-    /** Reads the remaining files without storing them, which checks the limits and the checksums of gzip and age. */
+    /** Reads the remaining files without storing them. Checks the limits, the checksums and the parts' own rules. */
     void verify(List<BackupPart> parts) throws IOException {
-        readFiles(parts, (path, size, hashed) -> discard() == size);
+        Map<String, BackupPart.Verifier> verifiers = new HashMap<>(); // by directory
+        try {
+            for (BackupPart part : parts) {
+                part.verifier().ifPresent(verifier -> verifiers.put(part.directory(), verifier));
+            }
+            readFiles(parts, (path, size, hashed) -> reading(() -> verifyFile(path, verifiers)));
+            for (BackupPart.Verifier verifier : verifiers.values()) {
+                verifier.verify();
+            }
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new RefusedException(INVALID, "The backup failed its verification: " + e.getMessage(), e);
+        } finally {
+            for (BackupPart.Verifier verifier : verifiers.values()) {
+                verifier.close();
+            }
+        }
     }
 
-    private long discard() throws IOException {
-        return reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
+    private boolean verifyFile(String path, Map<String, BackupPart.Verifier> verifiers) throws IOException {
+        String[] names = path.split("/", 3);
+        BackupPart.Verifier verifier = names[0].equals("data") ? verifiers.get(names[1]) : null;
+        if (verifier != null) {
+            verifier.add(names[2], tar.content());
+        }
+        discard();
+        return true;
+    }
+
+    private void discard() throws IOException {
+        reading(() -> tar.content().transferTo(OutputStream.nullOutputStream()));
     }
 
     private int readFiles(List<BackupPart> parts, FileHandler handler) throws IOException {

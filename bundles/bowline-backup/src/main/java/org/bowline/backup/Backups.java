@@ -259,7 +259,7 @@ public final class Backups {
     /** Reads a whole backup, and refuses with {@code BACKUP_INVALID} if it is truncated or damaged. */
     public void verify(InputStream backup, RestoreOptions options) throws IOException {
         try (BackupReader reader = new BackupReader(backup, options.key())) {
-            reader.verify(parts.toRestore(reader.manifest(), options.site()));
+            reader.verify(parts.toVerify(reader.manifest(), options.site()));
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Actor;
@@ -20,9 +21,11 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.BackupPart;
+import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
+import org.bowline.driver.process.provider.Archive;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestHost;
@@ -140,6 +143,28 @@ class SiteBackupTest {
             count();
         }
 
+        @Override
+        public Optional<Verifier> verifier() {
+            return Optional.of(new Verifier() {
+                private String seen = "";
+
+                @Override
+                public void add(String path, InputStream content) throws IOException {
+                    seen = path + "=" + new String(content.readNBytes(6), StandardCharsets.UTF_8);
+                }
+
+                @Override
+                public void verify() throws IOException {
+                    throw new IOException(seen);
+                }
+
+                @Override
+                public void close() {
+                    calls.incrementAndGet();
+                }
+            });
+        }
+
         private void count() throws IOException {
             if (failing.contains(calls.incrementAndGet())) {
                 throw failure;
@@ -162,6 +187,19 @@ class SiteBackupTest {
         restore(writeWithFailures(Refusal.STARTING, 1, 3), true, key.privateKey());
 
         assertThat(fresh.base.resolve("data/staged/files/data/volumes/rows")).exists();
+    }
+
+    @Test
+    void aBackupIsVerifiedOnlyIfItsModulesAcceptTheirFiles() {
+        Audit.Work verify = () ->
+                fresh.backups.verify(new ByteArrayInputStream(backup), new RestoreOptions(true, key.privateKey(), ""));
+        fresh.backups.removePart(VOLUMES);
+        assertRefused(verify, Refusal.BEING_UPDATED);
+
+        AtomicInteger closed = new AtomicInteger();
+        fresh.backups.addPart(new FailingPart(Set.of(), new IOException(), closed));
+        assertThatThrownBy(verify::run).hasMessageContaining("rows=secret");
+        assertThat(closed).hasValue(1);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.bowline.volumes;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the volumes in a site backup without restoring them. The command line also uses this class, so it must work
  * without OSGi and without a logger. Not thread-safe.
  */
-public final class BackupVolumes implements Closeable {
+public final class BackupVolumes implements BackupPart.Verifier {
     /** The file that lists the snapshots. */
     public static final String INDEX = "snapshots.json";
 
@@ -37,6 +36,7 @@ public final class BackupVolumes implements Closeable {
      *
      * @param path relative to the part's directory
      */
+    @Override
     public void add(String path, InputStream content) throws IOException {
         if (path.equals(INDEX)) {
             String json = new String(content.readNBytes((int) BackupPart.SMALL_FILE), StandardCharsets.UTF_8);
@@ -59,6 +59,7 @@ public final class BackupVolumes implements Closeable {
     }
 
     /** Checks every chunk of every volume, once all files have been added. The exception names the claim. */
+    @Override
     public void verify() throws IOException {
         for (Snapshot snapshot : snapshots()) {
             try {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Kind;
@@ -22,6 +23,7 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.driver.process.provider.Archive;
 import org.bowline.volumes.control.BackupSelection;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.Snapshotter;
@@ -156,6 +158,11 @@ public final class SnapshotBackupPart implements BackupPart {
             });
             archive.add(INDEX, Json.bytes(written));
         }
+    }
+
+    @Override
+    public Optional<Verifier> verifier() throws IOException {
+        return Optional.of(new BackupVolumes(local.restoreDirectory().resolveSibling("")));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package org.bowline.api.identity;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -104,6 +107,30 @@ public interface BackupPart {
      * @throws IOException if the module would be unable to start from these files; the message names the file
      */
     default void prepareRestore(Path directory, HostId host) throws IOException {}
+
+    /**
+     * Returns a new verifier for one backup, which the caller closes. Without one, only the archive's checksums are
+     * verified.
+     *
+     * @since 1.8
+     */
+    default Optional<Verifier> verifier() throws IOException {
+        return Optional.empty();
+    }
+
+    /**
+     * Checks a part's untrusted files without unpacking them.
+     *
+     * @since 1.8
+     */
+    @ConsumerType
+    interface Verifier extends Closeable {
+        /** Reads the next file, in the order in which they were written. The caller closes it. */
+        void add(String path, InputStream content) throws IOException;
+
+        /** Throws if the files that were added could not be restored. */
+        void verify() throws IOException;
+    }
 
     /** The section of a backup that this part writes to. */
     @ProviderType

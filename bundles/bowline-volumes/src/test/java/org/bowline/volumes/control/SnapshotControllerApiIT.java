@@ -9,7 +9,6 @@ import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,18 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Refusal;
-import org.bowline.api.identity.BackupPart;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.CommandRunner;
-import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.SnapshotRow;
 import org.bowline.volumes.VolumeStatus;
 import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.shell.VolumeCommands;
-import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
@@ -39,13 +35,6 @@ import org.junit.jupiter.api.Test;
 class SnapshotControllerApiIT extends VolumeScenario {
     private void addSnapshot(Snapshot like, String name, Trigger trigger, Duration age) throws IOException {
         a.snapshotter.record(Map.of(original, like.contents().at(Instant.now().minus(age))), name, trigger);
-    }
-
-    private SnapshotBackupPart backupPart() {
-        SnapshotBackupPart part = new SnapshotBackupPart(
-                a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator, a.snapshotter);
-        resources.push(part::close);
-        return part;
     }
 
     private List<State> states() throws IOException {
@@ -261,86 +250,6 @@ class SnapshotControllerApiIT extends VolumeScenario {
         assertThat(current()).isEqualTo(restored);
         assertThat(rows(restored)).hasContent("first");
         assertThat(service.cancelRestore("rollback", namespace, () -> {})).isTrue();
-    }
-
-    @Test
-    void anUpgradeAndABackupLearnOfAFailedSnapshot() throws Exception {
-        a.startRunner();
-        powerOff(b);
-
-        assertThat(a.service.take("upgrade", namespace, USER, () -> {})).isPresent();
-        assertRefused(SnapshotRefusals.FAILED, backupPart()::prepareBackup);
-    }
-
-    @Test
-    void aBackupIsRefusedDuringAMove() throws Exception {
-        start(Job.Type.MOVE, "");
-
-        assertRefused(SnapshotRefusals.BUSY, backupPart()::prepareBackup);
-    }
-
-    private static void write(SnapshotBackupPart part, Path unpacked) throws IOException {
-        part.write(unpacked, new BackupPart.Archive() {
-            @Override
-            public void copy(String path) {
-                throw new AssertionError("the part has no files to copy");
-            }
-
-            @Override
-            public void add(String path, byte[] bytes) throws IOException {
-                assertThat(part.includes(path)).isTrue();
-                Files.write(unpacked.resolve(path), bytes);
-            }
-        });
-    }
-
-    @Test
-    void aVolumeThatIsMovedOrCreatedBetweenThePartsOfABackupIsDetected() throws Exception {
-        a.startRunner();
-        SnapshotBackupPart part = backupPart();
-        part.prepareBackup();
-        start(Job.Type.MOVE, "");
-        awaitSuccess();
-        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
-
-        part.prepareBackup();
-        createVolume("late");
-        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
-    }
-
-    @Test
-    void theVolumesOfASiteBackupAreImportedAndRestored() throws Exception {
-        Source unused = createVolume("unused");
-        Files.writeString(rows(unused), "kept");
-        api.persistentVolumeClaims().inNamespace(namespace).withName("unused").delete();
-        SERVER.awaitState(state -> state.claims().get(namespace, "unused").isEmpty());
-        a.startController();
-        Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
-        SnapshotBackupPart part = backupPart();
-        part.prepareBackup();
-        driver.setCacheAge(Duration.ofHours(1));
-        write(part, unpacked);
-        driver.setCacheAge(Duration.ZERO);
-        part.close();
-        part.prepareRestore(unpacked, a.id);
-        powerOff(b);
-        powerOff(c);
-        a.agent.store.use(store -> {
-            store.retain(needed -> {}); // a new host has no chunks
-            return Files.move(unpacked, a.agent.store.restoreDirectory());
-        });
-        a.agent.takeOver();
-
-        backupPart();
-
-        await().until(() -> lastJob().state().type() == Job.Type.RESTORE);
-        awaitSuccess();
-        assertThat(current().host()).isEqualTo(a.id);
-        assertThat(rows(current())).hasContent("first");
-        Source restored = await().until(
-                        () -> a.records.get(unused.claim()).orElseThrow().source(),
-                        one -> one.host().equals(a.id));
-        assertThat(rows(restored)).hasContent("kept");
     }
 
     @Test

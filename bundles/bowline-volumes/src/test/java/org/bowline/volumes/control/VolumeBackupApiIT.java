@@ -1,0 +1,110 @@
+package org.bowline.volumes.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.volumes.control.Fixtures.assertRefused;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.bowline.api.identity.BackupPart;
+import org.bowline.volumes.SnapshotBackupPart;
+import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotRefusals;
+import org.junit.jupiter.api.Test;
+
+class VolumeBackupApiIT extends VolumeScenario {
+    private SnapshotBackupPart backupPart() {
+        SnapshotBackupPart part = new SnapshotBackupPart(
+                a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator, a.snapshotter);
+        resources.push(part::close);
+        return part;
+    }
+
+    @Test
+    void anUpgradeAndABackupLearnOfAFailedSnapshot() throws Exception {
+        a.startRunner();
+        powerOff(b);
+
+        assertThat(a.service.take("upgrade", namespace, USER, () -> {})).isPresent();
+        assertRefused(SnapshotRefusals.FAILED, backupPart()::prepareBackup);
+    }
+
+    @Test
+    void aBackupIsRefusedDuringAMove() throws Exception {
+        start(Job.Type.MOVE, "");
+
+        assertRefused(SnapshotRefusals.BUSY, backupPart()::prepareBackup);
+    }
+
+    private static void write(SnapshotBackupPart part, Path unpacked) throws IOException {
+        try (BackupPart.Verifier verifier = part.verifier().orElseThrow()) {
+            part.write(unpacked, new BackupPart.Archive() {
+                @Override
+                public void copy(String path) {
+                    throw new AssertionError("the part has no files to copy");
+                }
+
+                @Override
+                public void add(String path, byte[] bytes) throws IOException {
+                    assertThat(part.includes(path)).isTrue();
+                    Files.write(unpacked.resolve(path), bytes);
+                    verifier.add(path, new ByteArrayInputStream(bytes));
+                }
+            });
+            verifier.verify();
+        }
+    }
+
+    @Test
+    void aVolumeThatIsMovedOrCreatedBetweenThePartsOfABackupIsDetected() throws Exception {
+        a.startRunner();
+        SnapshotBackupPart part = backupPart();
+        part.prepareBackup();
+        start(Job.Type.MOVE, "");
+        awaitSuccess();
+        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
+
+        part.prepareBackup();
+        createVolume("late");
+        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
+    }
+
+    @Test
+    void theVolumesOfASiteBackupAreImportedAndRestored() throws Exception {
+        Source unused = createVolume("unused");
+        Files.writeString(rows(unused), "kept");
+        api.persistentVolumeClaims().inNamespace(namespace).withName("unused").delete();
+        SERVER.awaitState(state -> state.claims().get(namespace, "unused").isEmpty());
+        a.startController();
+        Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
+        SnapshotBackupPart part = backupPart();
+        part.prepareBackup();
+        driver.setCacheAge(Duration.ofHours(1));
+        write(part, unpacked);
+        driver.setCacheAge(Duration.ZERO);
+        part.close();
+        part.prepareRestore(unpacked, a.id);
+        powerOff(b);
+        powerOff(c);
+        a.agent.store.use(store -> {
+            store.retain(needed -> {}); // a new host has no chunks
+            return Files.move(unpacked, a.agent.store.restoreDirectory());
+        });
+        a.agent.takeOver();
+
+        backupPart();
+
+        await().until(() -> lastJob().state().type() == Job.Type.RESTORE);
+        awaitSuccess();
+        assertThat(current().host()).isEqualTo(a.id);
+        assertThat(rows(current())).hasContent("first");
+        Source restored = await().until(
+                        () -> a.records.get(unused.claim()).orElseThrow().source(),
+                        one -> one.host().equals(a.id));
+        assertThat(rows(restored)).hasContent("kept");
+    }
+}
