@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.bowline.base.file.AtomicFiles;
@@ -24,11 +25,14 @@ import org.slf4j.LoggerFactory;
  */
 record BackupDirectory(Path path, String series) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
+    private static final String INCOMPLETE = "-incomplete";
 
-    /** Reads a backup, and throws if it is damaged. */
+    /** Reads a backup, and returns what is missing or outdated in it. Throws if it is damaged. */
     interface Verifier {
-        void verify(InputStream backup) throws IOException;
+        List<String> verify(InputStream backup) throws IOException;
     }
+
+    record Added(String name, List<String> gaps) {}
 
     /** If the disk is not mounted, backups would fill the host's own disk, and be lost with it. */
     void requireOtherDisk(Path data) throws IOException {
@@ -42,17 +46,21 @@ record BackupDirectory(Path path, String series) {
         return Files.getAttribute(file, "unix:dev");
     }
 
-    /** Writes a backup, and returns its name. The oldest ones are deleted only once it has been read back. */
-    String add(int keep, AtomicFiles.Content content, Verifier verifier) throws IOException {
+    /**
+     * Writes a backup. The oldest ones are deleted only once it has been read back, and the last complete one is always
+     * kept.
+     */
+    Added add(int keep, AtomicFiles.Content content, Verifier verifier) throws IOException {
         String prefix =
                 "site-" + Sha256.hex(series.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
         List<String> old = FileTree.children(path).stream()
                 .map(file -> file.getFileName().toString())
-                .filter(name -> name.matches(prefix + "\\d{6}-[\\d-]{10}\\.tar\\.gz\\.age"))
+                .filter(name -> name.matches(prefix + "\\d{6}-[\\d-]{10}(" + INCOMPLETE + ")?\\.tar\\.gz\\.age"))
                 .sorted(Comparator.reverseOrder())
                 .toList();
         int serial = old.isEmpty() ? 1 : Integer.parseInt(old.get(0).split("-")[2]) + 1;
-        String name = "%s%06d-%s.tar.gz.age".formatted(prefix, serial, LocalDate.now(ZoneOffset.UTC));
+        String stem = "%s%06d-%s".formatted(prefix, serial, LocalDate.now(ZoneOffset.UTC));
+        Added added;
         Path partial = path.resolve(prefix + "partial");
         try {
             Files.deleteIfExists(partial);
@@ -62,16 +70,21 @@ record BackupDirectory(Path path, String series) {
             AtomicFiles.force(partial);
             dropFromCache(partial);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(partial))) {
-                verifier.verify(in);
+                List<String> gaps = verifier.verify(in);
+                added = new Added(stem + (gaps.isEmpty() ? "" : INCOMPLETE) + ".tar.gz.age", gaps);
             }
-            AtomicFiles.move(partial, path.resolve(name));
+            AtomicFiles.move(partial, path.resolve(added.name()));
         } finally {
             Files.deleteIfExists(partial);
         }
-        for (String expired : old.stream().skip(keep - 1L).toList()) {
-            Files.delete(path.resolve(expired));
+        List<String> expired = new ArrayList<>(old.stream().skip(keep - 1L).toList());
+        if (!added.gaps().isEmpty()) {
+            old.stream().filter(name -> !name.contains(INCOMPLETE)).findFirst().ifPresent(expired::remove);
         }
-        return name;
+        for (String name : expired) {
+            Files.delete(path.resolve(name));
+        }
+        return added;
     }
 
     /** Makes the next read come from the disk. Java has no posix_fadvise, which GNU dd calls for these arguments. */

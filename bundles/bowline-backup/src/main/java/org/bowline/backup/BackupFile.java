@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 
 /** Reads a backup for the command line, so everything that it uses must work without OSGi and without a logger. */
 public final class BackupFile {
@@ -17,8 +18,9 @@ public final class BackupFile {
     /**
      * @param host the name of the host that wrote the backup
      * @param site false for a host backup
+     * @param gaps what was missing or outdated when the backup was written
      */
-    public record Summary(String host, Instant time, String version, boolean site) {}
+    public record Summary(String host, Instant time, String version, boolean site, List<String> gaps) {}
 
     private BackupFile() {}
 
@@ -33,7 +35,8 @@ public final class BackupFile {
                 BackupReader reader = new BackupReader(in, keys)) {
             BackupManifest manifest = reader.manifest();
             reader.scan(visitor);
-            return new Summary(manifest.name(), manifest.time(), manifest.version(), manifest.site() != null);
+            return new Summary(
+                    manifest.name(), manifest.time(), manifest.version(), manifest.site() != null, manifest.gaps());
         }
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
@@ -45,6 +46,7 @@ record BackupManifest(
     private static final String NAME = "/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+";
     private static final Pattern ALLOWED = Pattern.compile(
             "backup\\.json|etc/bowline\\.yaml|etc/(publishers|tls)%1$s|data(%1$s){2,30}".formatted(NAME));
+    private static final int MAX_GAPS = 20; // the manifest has a size limit
     private static final int MAX_ENDPOINTS = 32; // a restore tries to connect to each one
 
     /**
@@ -53,12 +55,18 @@ record BackupManifest(
      * @param parts those of the manifest's parts that only a site restore unpacks
      * @param hosts the other hosts, leaders first
      * @param virtualIp the cluster's virtual IP, or an empty string
+     * @param gaps what is missing or outdated; null if the backup is complete
      */
-    record Site(List<String> parts, List<Peer> hosts, String virtualIp) {
+    record Site(
+            List<String> parts,
+            List<Peer> hosts,
+            String virtualIp,
+            @Nullable List<String> gaps) {
         Site {
             parts = parts.stream().filter(BackupManifest::isDirectory).toList();
             hosts = List.copyOf(hosts.stream().limit(MAX_ENDPOINTS).toList());
             virtualIp = IpLiteral.parse(virtualIp).isPresent() ? virtualIp : "";
+            gaps = gaps == null || gaps.isEmpty() ? null : List.copyOf(gaps);
         }
     }
 
@@ -81,6 +89,23 @@ record BackupManifest(
         if (!parts.stream().allMatch(BackupManifest::isDirectory)) {
             throw new IllegalArgumentException("One of the backup parts has an invalid name: " + parts);
         }
+    }
+
+    /** Shortens a list of gaps so that it fits into the manifest. */
+    static List<String> abridge(List<String> gaps) {
+        if (gaps.size() <= MAX_GAPS) {
+            return gaps;
+        }
+        String more = "%d more are missing or outdated.".formatted(gaps.size() - MAX_GAPS);
+        return Stream.concat(gaps.stream().limit(MAX_GAPS), Stream.of(more)).toList();
+    }
+
+    /** Returns one sentence for each thing that is missing or outdated. */
+    List<String> gaps() {
+        List<String> gaps = site == null ? null : site.gaps();
+        return gaps == null
+                ? List.of()
+                : gaps.stream().map(gap -> DisplayName.sanitise(gap, 1000)).toList();
     }
 
     /** Returns whether the name is valid for a part's directory. The name {@code staged} is reserved for restores. */

@@ -47,8 +47,15 @@ public final class BackupRoutes implements Routes {
                                 "Downloads a backup with the host key and group secrets. It is encrypted if the group has a backup key.")
                         .withQuery("noContent", "If true, content is omitted from the backup.")
                         .returns(200, BYTES),
-                Route.of("GET", "/site/backup", Role.ADMIN, exchange -> backup(exchange, BackupScope.SITE))
+                Route.of(
+                                "GET",
+                                "/site/backup",
+                                Role.ADMIN,
+                                exchange -> backup(exchange, BackupScope.site(exchange.flag("allowIncomplete"))))
                         .describedAs("Downloads an encrypted backup of the group, the cluster and the volumes.")
+                        .withQuery(
+                                "allowIncomplete",
+                                "If true, an unavailable volume is taken from its last snapshot, or omitted.")
                         .returns(200, BYTES),
                 Route.of("GET", "/site/backup/status", Role.VIEWER, exchange -> exchange.respond(site.status()))
                         .describedAs("Shows the backup keys and the last scheduled backup.")

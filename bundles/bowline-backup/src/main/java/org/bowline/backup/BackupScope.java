@@ -9,9 +9,19 @@ public enum BackupScope {
     /** Also the host's content. */
     CONTENT,
     /** Also the cluster's state and keys, and the volumes. */
-    SITE;
+    SITE,
+    /** Like {@link #SITE}, but an unavailable volume does not fail the backup. */
+    AVAILABLE_SITE;
+
+    public static BackupScope site(boolean allowIncomplete) {
+        return allowIncomplete ? AVAILABLE_SITE : SITE;
+    }
+
+    boolean isSite() {
+        return this == SITE || this == AVAILABLE_SITE;
+    }
 
     boolean includes(BackupPart.Kind kind) {
-        return kind == BackupPart.Kind.SITE ? this == SITE : kind != BackupPart.Kind.CONTENT || this != HOST;
+        return kind == BackupPart.Kind.SITE ? isSite() : kind != BackupPart.Kind.CONTENT || this != HOST;
     }
 }

@@ -162,19 +162,20 @@ public final class Backups {
      * cannot be mistaken for a complete backup.
      *
      * @param keys the public keys to encrypt it for; may be empty, except for a site backup
+     * @return what is missing or outdated in the backup
      */
-    void write(BackupScope scope, List<String> keys, OutputStream backup, Actor actor) throws IOException {
+    List<String> write(BackupScope scope, List<String> keys, OutputStream backup, Actor actor) throws IOException {
         String detail = (scope == BackupScope.HOST ? "Without content" : "With content")
                 + (keys.isEmpty() ? "" : ", encrypted");
-        audit.run(
+        return audit.call(
                 actor,
-                scope == BackupScope.SITE ? "site.backup" : "host.backup",
+                scope.isSite() ? "site.backup" : "host.backup",
                 "",
-                detail,
-                scope == BackupScope.SITE ? () -> writeSite(keys, backup) : () -> write(scope, keys, backup));
+                () -> scope.isSite() ? writeSite(scope, keys, backup) : write(scope, keys, backup),
+                gaps -> gaps.isEmpty() ? detail : detail + ", incomplete");
     }
 
-    private void writeSite(List<String> keys, OutputStream backup) throws IOException {
+    private List<String> writeSite(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
         if (keys.isEmpty()) {
             throw new RefusedException(NO_KEY, "The group has no backup key");
@@ -183,19 +184,17 @@ public final class Backups {
             throw new RefusedException(BUSY, "This host is writing another site backup");
         }
         try {
-            write(BackupScope.SITE, keys, backup);
+            return write(scope, keys, backup);
         } finally {
             writingSite.unlock();
         }
     }
 
-    private void write(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {
+    private List<String> write(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {
         group.backup(); // throws any refusal before anything is written
         List<BackupPart> included = parts.toWrite(scope);
-        BackupManifest manifest = manifest(scope, included);
-        for (BackupPart part : included) {
-            Outages.retry(part, part::prepareBackup, () -> true);
-        }
+        Instant start = Instant.now();
+        BackupManifest manifest = manifest(scope, included, start, Outages.prepare(included, scope));
         OutputStream encrypted = Age.encrypt(backup, keys);
         try (BackupWriter writer = new BackupWriter(encrypted)) {
             writer.add(BackupManifest.FILE, Json.bytes(manifest));
@@ -206,9 +205,10 @@ public final class Backups {
             writer.finish();
         }
         encrypted.close(); // not after a failure, so that age rejects the partial file
+        return manifest.gaps();
     }
 
-    private BackupManifest manifest(BackupScope scope, List<BackupPart> included) {
+    private BackupManifest manifest(BackupScope scope, List<BackupPart> included, Instant start, List<String> gaps) {
         GroupView view = group.view();
         HostFacts facts = host.facts();
         Optional<Cluster> cluster =
@@ -227,12 +227,13 @@ public final class Backups {
                                 one.facts().endpoints().stream().limit(4).toList()))
                         .toList(),
                 cluster.map(one -> one.parameters().get(RestoreSteps.VIRTUAL_IP))
-                        .orElse(""));
+                        .orElse(""),
+                BackupManifest.abridge(gaps));
         return new BackupManifest(
                 BackupManifest.FORMAT,
                 view.self(),
                 facts.name(),
-                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                start.truncatedTo(ChronoUnit.SECONDS),
                 facts.version(),
                 facts.endpoints(),
                 view.members().size() - 1,
@@ -240,7 +241,7 @@ public final class Backups {
                 cluster.flatMap(one -> one.node(view.self())).isPresent(),
                 scope != BackupScope.HOST,
                 included.stream().map(BackupPart::directory).toList(),
-                scope == BackupScope.SITE ? site : null);
+                scope.isSite() ? site : null);
     }
 
     /**
@@ -256,10 +257,16 @@ public final class Backups {
         }
     }
 
-    /** Reads a whole backup, and refuses with {@code BACKUP_INVALID} if it is truncated or damaged. */
-    public void verify(InputStream backup, RestoreOptions options) throws IOException {
+    /**
+     * Reads a whole backup, and refuses with {@code BACKUP_INVALID} if it is truncated or damaged.
+     *
+     * @return what was missing or outdated when it was written
+     */
+    public List<String> verify(InputStream backup, RestoreOptions options) throws IOException {
         try (BackupReader reader = new BackupReader(backup, options.key())) {
-            reader.verify(parts.toVerify(reader.manifest(), options.site()));
+            BackupManifest manifest = reader.manifest();
+            reader.verify(parts.toVerify(manifest, options.site()));
+            return manifest.gaps();
         }
     }
 

@@ -3,6 +3,8 @@ package org.bowline.backup;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
@@ -18,6 +20,24 @@ final class Outages {
     private static final int UNAVAILABLE = 503;
 
     private Outages() {}
+
+    /** Prepares the parts, and returns what the backup will lack. */
+    static List<String> prepare(List<BackupPart> parts, BackupScope scope) throws IOException {
+        List<String> gaps = new ArrayList<>();
+        for (BackupPart part : parts) {
+            try {
+                retry(part, part::prepareBackup, () -> true);
+            } catch (IOException e) {
+                if (scope != BackupScope.AVAILABLE_SITE
+                        || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                LOG.warn("Cannot back up all of {}; will try what is available: {}", part.directory(), e.getMessage());
+                gaps.addAll(part.prepareIncompleteBackup());
+            }
+        }
+        return gaps;
+    }
 
     /**
      * Runs one step of a part. Only {@code SITE} parts are retried, because the others depend on this host alone.

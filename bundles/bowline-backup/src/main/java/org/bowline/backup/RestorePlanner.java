@@ -75,6 +75,9 @@ final class RestorePlanner {
                 .change("", "A backup of %s, made at %s.".formatted(backup.name(), backup.time()))
                 .basedOn(backup.host().value());
         effects(backup, parts, options).forEach(effect -> plan.change("", effect));
+        if (options.site()) {
+            backup.gaps().forEach(plan::warning);
+        }
         refusal(backup, parts, options).ifPresent(plan::refuse);
         return plan.build();
     }

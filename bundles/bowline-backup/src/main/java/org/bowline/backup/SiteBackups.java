@@ -169,11 +169,11 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     }
 
     /** See {@link Backups#write}. */
-    public void write(BackupScope scope, OutputStream out, Actor actor) throws IOException {
-        if (scope == BackupScope.SITE) {
+    public List<String> write(BackupScope scope, OutputStream out, Actor actor) throws IOException {
+        if (scope.isSite()) {
             requireWholeSite();
         }
-        backups.write(scope, status().publicKeys(), out, actor);
+        return backups.write(scope, status().publicKeys(), out, actor);
     }
 
     private void requireWholeSite() throws RefusedException {
@@ -221,7 +221,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                     .formatted(
                             values.host(), writers.isEmpty() ? "a host of this group" : "a leader", BackupSettings.PID);
         } else if (!last.failure().isEmpty()) {
-            problem = "The site backup to %s failed. %s".formatted(last.destination(), last.failure());
+            problem = last.failure();
         } else if (!last.destination().isEmpty()
                 && isOlder(last, values.interval().multipliedBy(3).dividedBy(2))) {
             problem = "No site backup has been written to " + last.destination()
@@ -251,7 +251,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                         "site-backup",
                         new Reason(
                                 problem,
-                                "Check that the host is a running control-plane node, and that the disk is mounted and has space."),
+                                "Check that the host is a running control-plane node, that the disk is mounted and has space,"
+                                        + " and that volume:list shows no problem."),
                         "/host",
                         false,
                         true))
@@ -308,7 +309,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     }
 
     /** The agent has none of the user's private keys, so it reads the file back with a key that it then discards. */
-    String writeVerified(BackupDirectory directory, BackupSettings.Values values) throws IOException {
+    BackupDirectory.Added writeVerified(BackupDirectory directory, BackupSettings.Values values) throws IOException {
         if (values.keys().isEmpty()) {
             throw new RefusedException(Backups.NO_KEY, "The group has no backup key");
         }
@@ -318,7 +319,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 .toList();
         return directory.add(
                 values.keep(),
-                out -> backups.write(BackupScope.SITE, keys, untilClosed(out), Actor.SYSTEM),
+                out -> backups.write(BackupScope.AVAILABLE_SITE, keys, untilClosed(out), Actor.SYSTEM),
                 in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), "")));
     }
 
@@ -341,17 +342,20 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             BackupSeries series = BackupSeries.currentOrNew(group, restores);
             BackupDirectory directory = new BackupDirectory(Path.of(values.directory()), series.id());
             directory.requireOtherDisk(host.data());
-            String file = writeVerified(directory, values);
+            BackupDirectory.Added added = writeVerified(directory, values);
             retry.reset();
-            LOG.info("Wrote the site backup {} to {}", file, values.directory());
+            LOG.info("Wrote the site backup {} to {}", added.name(), values.directory());
             Instant verified = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            return new Last(last.destination(), last.writer(), start, file, verified, "");
+            String problem = added.gaps().isEmpty()
+                    ? ""
+                    : "The site backup %s is incomplete. %s".formatted(added.name(), String.join(" ", added.gaps()));
+            return new Last(last.destination(), last.writer(), start, added.name(), verified, problem);
         } catch (IOException e) {
             String reason = e instanceof RefusedException refused
                     ? refused.detail()
                     : e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
             LOG.warn("Cannot write the site backup to {}; will retry: {}", values.directory(), reason);
-            return last.failed(reason);
+            return last.failed("The site backup to %s failed. %s".formatted(last.destination(), reason));
         }
     }
 }

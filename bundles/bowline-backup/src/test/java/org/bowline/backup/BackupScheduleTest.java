@@ -82,7 +82,8 @@ class BackupScheduleTest {
         HostRow.Cell synced = new HostRow.Cell("synced", 100, "", "");
         site.pairing = CommandRunner.pairingWith(machine.identity.id(), "edge-1", synced);
 
-        String file = site.writeVerified(new BackupDirectory(disk, "series"), BackupSettings.Values.read(settings));
+        String file = site.writeVerified(new BackupDirectory(disk, "series"), BackupSettings.Values.read(settings))
+                .name();
 
         try (InputStream in = Files.newInputStream(disk.resolve(file))) {
             machine.backups.verify(in, new RestoreOptions(true, key.privateKey(), ""));

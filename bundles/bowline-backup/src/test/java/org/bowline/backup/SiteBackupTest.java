@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,11 +22,9 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.BackupPart;
-import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.process.FileTree;
-import org.bowline.driver.process.provider.Archive;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestHost;
@@ -165,6 +164,11 @@ class SiteBackupTest {
             });
         }
 
+        @Override
+        public List<String> prepareIncompleteBackup() {
+            return Collections.nCopies(5000, "A volume is missing.");
+        }
+
         private void count() throws IOException {
             if (failing.contains(calls.incrementAndGet())) {
                 throw failure;
@@ -200,6 +204,34 @@ class SiteBackupTest {
         fresh.backups.addPart(new FailingPart(Set.of(), new IOException(), closed));
         assertThatThrownBy(verify::run).hasMessageContaining("rows=secret");
         assertThat(closed).hasValue(1);
+    }
+
+    @Test
+    void anIncompleteBackupNamesItsGapsBeforeARestore() throws Exception {
+        assertThatThrownBy(() -> writeWithFailures(Refusal.NOT_FOUND, 1, 2)).hasMessageContaining("Down");
+
+        byte[] incomplete = write(BackupScope.AVAILABLE_SITE, key.publicKey());
+
+        RestoreOptions options = new RestoreOptions(true, key.privateKey(), "");
+        assertThat(fresh.backups
+                        .plan(new ByteArrayInputStream(incomplete), options)
+                        .warnings())
+                .contains("A volume is missing.", "4980 more are missing or outdated.");
+        assertThat(fresh.backups.verify(new ByteArrayInputStream(incomplete), options))
+                .isNotEmpty();
+    }
+
+    @Test
+    void incompleteBackupsNeverExpireTheLastCompleteOne(@TempDir Path disk) throws IOException {
+        BackupDirectory directory = new BackupDirectory(disk, "group");
+        String complete = directory.add(1, out -> out.write(1), in -> List.of()).name();
+        directory.add(1, out -> out.write(1), in -> List.of("gap"));
+        String incomplete =
+                directory.add(1, out -> out.write(1), in -> List.of("gap")).name();
+        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(complete, incomplete);
+
+        String next = directory.add(1, out -> out.write(1), in -> List.of()).name();
+        assertThat(disk.toFile().list()).containsExactly(next);
     }
 
     @Test
@@ -245,17 +277,19 @@ class SiteBackupTest {
     @Test
     void retentionDeletesOnlyItsOwnFilesAndOnlyAfterASuccess(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
-        String foreign = new BackupDirectory(disk, "other").add(1, out -> out.write(1), InputStream::read);
-        directory.add(2, out -> out.write(1), InputStream::read);
-        String second = directory.add(2, out -> out.write(1), InputStream::read);
-        String third = directory.add(2, out -> out.write(1), InputStream::read);
+        String foreign = new BackupDirectory(disk, "other")
+                .add(1, out -> out.write(1), in -> List.of())
+                .name();
+        directory.add(2, out -> out.write(1), in -> List.of());
+        String second = directory.add(2, out -> out.write(1), in -> List.of()).name();
+        String third = directory.add(2, out -> out.write(1), in -> List.of()).name();
 
         assertThatThrownBy(() -> directory.add(
                         1,
                         out -> {
                             throw new IOException("full");
                         },
-                        InputStream::read))
+                        in -> List.of()))
                 .hasMessage("full");
         RestoreOptions options = new RestoreOptions(true, key.privateKey(), "");
         assertRefused(

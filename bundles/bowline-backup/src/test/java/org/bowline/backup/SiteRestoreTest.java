@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -200,7 +199,9 @@ class SiteRestoreTest {
 
     private static String backUp(Machine machine, Path disk) throws IOException {
         BackupSeries series = BackupSeries.currentOrNew(machine.group, machine.restores());
-        return new BackupDirectory(disk, series.id()).add(1, out -> out.write(1), InputStream::read);
+        return new BackupDirectory(disk, series.id())
+                .add(1, out -> out.write(1), in -> List.of())
+                .name();
     }
 
     private void stage() throws IOException {

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bowline.api.RefusedException;
-import org.bowline.api.content.Kind;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.BackupPart;
@@ -23,7 +22,6 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.driver.process.provider.Archive;
 import org.bowline.volumes.control.BackupSelection;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.Snapshotter;
@@ -114,6 +112,15 @@ public final class SnapshotBackupPart implements BackupPart {
         selection.takeSnapshots(snapshotter);
         fetch(selection);
         prepared = selection;
+    }
+
+    @Override
+    public List<String> prepareIncompleteBackup() throws IOException {
+        BackupSelection selection = new BackupSelection(reader, jobs, catalog);
+        List<String> gaps = selection.takeAvailableSnapshots(snapshotter);
+        fetch(selection);
+        prepared = selection;
+        return gaps;
     }
 
     /** Copies the selected snapshots to this host. */

@@ -62,6 +62,7 @@ final class BackupContents {
                 summary.host(),
                 summary.time().truncatedTo(ChronoUnit.SECONDS),
                 summary.version());
+        summary.gaps().forEach(gap -> out.println("Incomplete: " + gap));
         printVolumes(out);
     }
 

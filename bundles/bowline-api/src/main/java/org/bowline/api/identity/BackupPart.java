@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
@@ -92,6 +93,17 @@ public interface BackupPart {
      * @since 1.7
      */
     default void prepareBackup() throws IOException {}
+
+    /**
+     * Called once if {@link #prepareBackup} has failed for good, and the user accepts an incomplete site backup.
+     *
+     * @return one sentence for each thing that the backup will omit, or will contain in an older state
+     * @since 1.8
+     */
+    default List<String> prepareIncompleteBackup() throws IOException {
+        prepareBackup();
+        return List.of();
+    }
 
     /** Adds this part to a backup. By default, it adds all files that {@link #includes} accepts. */
     default void write(Path directory, Archive archive) throws IOException {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.action.Argument;
@@ -47,8 +48,10 @@ public final class BackupCommands {
 
         final int backUp(CommandOutput out, BackupScope scope) throws Exception {
             SiteBackups backups = service(SiteBackups.class);
-            write(out, output, bytes -> backups.write(scope, bytes, out.actor()));
-            return OK;
+            List<String> gaps = new ArrayList<>();
+            write(out, output, bytes -> gaps.addAll(backups.write(scope, bytes, out.actor())));
+            gaps.forEach(out::warn);
+            return gaps.isEmpty() ? OK : PARTIAL_FAILURE;
         }
     }
 
@@ -79,9 +82,14 @@ public final class BackupCommands {
             name = "backup",
             description = "Writes an encrypted backup of the group, the cluster and the volumes.")
     public static final class BackUpSite extends BackupCommand {
+        @Option(
+                name = "--allow-incomplete",
+                description = "Takes an unavailable volume from its last snapshot, or omits it.")
+        boolean allowIncomplete;
+
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return backUp(out, BackupScope.SITE);
+            return backUp(out, BackupScope.site(allowIncomplete));
         }
     }
 

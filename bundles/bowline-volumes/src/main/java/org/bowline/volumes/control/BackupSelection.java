@@ -2,13 +2,19 @@ package org.bowline.volumes.control;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.Run;
 import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Volume;
@@ -25,7 +31,7 @@ import org.bowline.volumes.state.SnapshotRefusals;
  * etcd and the snapshots are saved at different moments, so they match only if no volume was switched in between.
  */
 public final class BackupSelection {
-    private static final String EXCLUDE = ". To back up the site without it, exclude the namespace from snapshots";
+    private static final String EXCLUDE = ". To back up everything else, use site:backup --allow-incomplete";
 
     private final ClusterReader reader;
     private final Jobs jobs;
@@ -34,6 +40,7 @@ public final class BackupSelection {
     private final Set<String> earlierJobs;
     private final ClusterVolumes cluster;
     private final List<Volume> volumes;
+    private final Map<Source, Optional<Snapshot>> substitutes = new HashMap<>(); // empty if the volume is omitted
 
     /** Blocks on the API server, if there is a cluster. */
     public BackupSelection(ClusterReader reader, Jobs jobs, SnapshotCatalog catalog) throws IOException {
@@ -58,6 +65,44 @@ public final class BackupSelection {
 
     public Instant started() {
         return started;
+    }
+
+    /** Like {@link #takeSnapshots}, but continues after a failure. Returns what is missing or outdated. */
+    public List<String> takeAvailableSnapshots(Snapshotter snapshotter) {
+        record Batch(String namespace, HostId host, Trigger trigger) {}
+        Map<Batch, List<Source>> batches = new LinkedHashMap<>();
+        List<String> gaps = new ArrayList<>();
+        for (Volume volume : volumes) {
+            Source source = volume.source();
+            if (isReadable(volume)) {
+                Batch batch = new Batch(
+                        source.namespace(), source.host(), volume.isBound() ? Trigger.TRANSFER : Trigger.RELEASED);
+                batches.computeIfAbsent(batch, key -> new ArrayList<>()).add(source);
+            } else {
+                gaps.add(substitute(source, "It was unavailable on " + cluster.name(source.host())));
+            }
+        }
+        Map<String, String> names = new HashMap<>(); // by namespace
+        batches.forEach((batch, sources) -> {
+            try {
+                snapshotter.take(
+                        sources, names.computeIfAbsent(batch.namespace(), this::newName), batch.trigger(), () -> {});
+            } catch (IOException e) {
+                sources.forEach(source -> gaps.add(substitute(source, SnapshotRefusals.detail(e))));
+            }
+        });
+        return gaps;
+    }
+
+    /** Selects the newest snapshot that a reachable host has, and returns the consequence. */
+    private String substitute(Source volume, String reason) {
+        Optional<Snapshot> last = catalog.index().ofVolume(volume.volume()).stream()
+                .filter(catalog.copies()::isAvailable)
+                .findFirst();
+        substitutes.put(volume, last);
+        String state = last.map(one -> "lacks the changes since " + one.time().truncatedTo(ChronoUnit.SECONDS))
+                .orElse("is not in the backup");
+        return "The volume of %s %s. %s.".formatted(volume.claim(), state, reason);
     }
 
     /** Blocks until every volume has a snapshot of its present state. */
@@ -140,7 +185,7 @@ public final class BackupSelection {
     }
 
     /**
-     * Returns the newest snapshot of each volume. Needs no API server.
+     * Returns the newest snapshot of each volume, or its substitute. Needs no API server.
      *
      * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased
      */
@@ -149,7 +194,12 @@ public final class BackupSelection {
         requireSameVolumes();
         List<Snapshot> newest = new ArrayList<>();
         for (Volume volume : volumes) {
-            newest.add(catalog.index().newest(volume.source()).orElseThrow(() -> changed(volume.source())));
+            Source source = volume.source();
+            if (substitutes.containsKey(source)) {
+                substitutes.get(source).ifPresent(newest::add);
+            } else {
+                newest.add(catalog.index().newest(source).orElseThrow(() -> changed(source)));
+            }
         }
         return newest;
     }
@@ -167,7 +217,8 @@ public final class BackupSelection {
         Set<Source> current =
                 select(reader.recorded()).stream().map(Volume::source).collect(Collectors.toCollection(HashSet::new));
         for (Volume volume : volumes) {
-            if (!current.remove(volume.source())) {
+            boolean recorded = current.remove(volume.source());
+            if (!recorded && volume.fault() != Fault.MISSING) { // an erased volume is listed only through its claim
                 throw changed(volume.source());
             }
         }

@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bowline.api.identity.BackupPart;
+import org.bowline.base.json.Json;
 import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,26 @@ class VolumeBackupApiIT extends VolumeScenario {
 
         assertThat(a.service.take("upgrade", namespace, USER, () -> {})).isPresent();
         assertRefused(SnapshotRefusals.FAILED, backupPart()::prepareBackup);
+    }
+
+    @Test
+    void anIncompleteBackupHasTheLastSnapshotOfALostVolume() throws Exception {
+        SnapshotBackupPart part = backupPart();
+        assertThat(part.prepareIncompleteBackup()).isEmpty();
+        Snapshot last = a.catalog.index().newest(original).orElseThrow();
+        await().until(() -> a.catalog.copies().of(last).contains(a.id));
+        Source late = createVolume("late");
+        powerOff(b);
+
+        assertThat(part.prepareIncompleteBackup())
+                .satisfiesExactlyInAnyOrder(
+                        gap -> assertThat(gap).contains(original.claim(), "lacks the changes since"),
+                        gap -> assertThat(gap).contains(late.claim(), "is not in the backup"));
+        write(part, directory);
+
+        assertThat(Json.read(Files.readAllBytes(directory.resolve("snapshots.json")), Snapshot[].class))
+                .extracting(Snapshot::root)
+                .containsExactly(last.root());
     }
 
     @Test
