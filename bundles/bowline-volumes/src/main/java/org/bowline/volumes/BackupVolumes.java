@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * without OSGi and without a logger. Not thread-safe.
  */
 public final class BackupVolumes implements BackupPart.Verifier {
-    /** The file that lists the snapshots. */
-    public static final String INDEX = "snapshots.json";
+    private static final String INDEX = ChunkFiles.INDEX;
 
     private final StreamedTrees trees;
     private @Nullable List<Snapshot> snapshots;

@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 @Component(immediate = true)
 public final class SnapshotBackupPart implements BackupPart {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotBackupPart.class);
-    private static final String INDEX = BackupVolumes.INDEX;
+    private static final String INDEX = ChunkFiles.INDEX;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
     private final Group group;

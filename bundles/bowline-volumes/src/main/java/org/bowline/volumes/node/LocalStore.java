@@ -150,6 +150,11 @@ public final class LocalStore {
         return directory.resolveSibling(ChunkFiles.DIRECTORY);
     }
 
+    /** Returns whether the catalog does not show yet which volumes a site restore is going to replace. */
+    boolean awaitsImport() {
+        return Files.exists(restoreDirectory().resolve(ChunkFiles.INDEX));
+    }
+
     /** Returns the store, for reading single chunks. */
     synchronized ChunkStore open() throws IOException {
         if (closed) {

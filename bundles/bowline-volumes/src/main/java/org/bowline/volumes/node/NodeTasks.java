@@ -241,6 +241,10 @@ public final class NodeTasks implements ProtocolHandler {
 
     private Reply poll(Method method, Call call) throws IOException {
         replicator.awaitSerial(call.serial());
+        if (method == Method.TAKE && local.awaitsImport()) {
+            // A snapshot that is listed after the imported one would prevent the volume's restore.
+            throw new IOException("the host is importing a site backup");
+        }
         local.open(); // fails while the agent is starting, which the client retries
         try {
             return new Reply(task(method, call).get(POLL.toSeconds(), TimeUnit.SECONDS), null);

@@ -79,6 +79,7 @@ public final class VolumeHosts implements ProtocolHandler {
     private final ClaimRecords records;
     private final Jobs jobs;
     private final SnapshotCatalog catalog;
+    private final LocalStore store;
     private final Rpc rpc;
     private final Map<String, Long> sizes = new ConcurrentHashMap<>();
     private final ReconcileLoop fencing = new ReconcileLoop("bowline-volumes-fence", this::round);
@@ -94,13 +95,15 @@ public final class VolumeHosts implements ProtocolHandler {
             @Reference LocalVolumes local,
             @Reference ClaimRecords records,
             @Reference Jobs jobs,
-            @Reference SnapshotCatalog catalog) {
+            @Reference SnapshotCatalog catalog,
+            @Reference LocalStore store) {
         this.group = group;
         this.presence = presence;
         this.local = local;
         this.records = records;
         this.jobs = jobs;
         this.catalog = catalog;
+        this.store = store;
         rpc = new Rpc(peers, protocol());
         watch = group.watch(fencing::wake);
         fencing.start();
@@ -229,8 +232,12 @@ public final class VolumeHosts implements ProtocolHandler {
     private synchronized Inventory reconcile() throws IOException {
         // In this order: a job leaves FINALISING with the same commit that replaces its volumes.
         GroupView view = group.view();
+        boolean importing = store.awaitsImport();
         List<Job> running = jobs.unfinished();
         FenceRules rules = FenceRules.of(view.self(), running, records.all(), catalog.index());
+        if (importing) { // the machine may still have the old site's volumes, and writes to those would be dropped
+            rules.suspended().addAll(rules.current().keySet());
+        }
 
         Map<String, StoredVolume> found = new TreeMap<>();
         rules.current().forEach((id, claim) -> found.put(id, new StoredVolume(id, claim, Stage.MISSING, null)));

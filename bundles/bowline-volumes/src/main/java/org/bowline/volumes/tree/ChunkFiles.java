@@ -18,6 +18,9 @@ public final class ChunkFiles {
     /** The directory under {@code data} that has these files. */
     public static final String DIRECTORY = "snapshots-backup";
 
+    /** The file that lists the snapshots. */
+    public static final String INDEX = "snapshots.json";
+
     private static final String REPAIRING = "a snapshot is being repaired; try again";
 
     /** Receives chunks. */

@@ -1,6 +1,7 @@
 package org.bowline.volumes.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.volumes.control.Fixtures.assertRefused;
 
@@ -9,12 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.json.Json;
 import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +56,20 @@ class VolumeBackupApiIT extends VolumeScenario {
         assertThat(Json.read(Files.readAllBytes(directory.resolve("snapshots.json")), Snapshot[].class))
                 .extracting(Snapshot::root)
                 .containsExactly(last.root());
+    }
+
+    @Test
+    void anOldVolumeIsNeitherMountedNorSnapshottedDuringAnImport() throws Exception {
+        a.hosts.list(b.id);
+        assertThat(b.local.link(original.volume())).exists();
+
+        Files.createFile(
+                Files.createDirectories(b.agent.store.restoreDirectory()).resolve("snapshots.json"));
+        a.hosts.list(b.id);
+
+        assertThat(b.local.link(original.volume())).doesNotExist();
+        assertThatIOException()
+                .isThrownBy(() -> a.snapshotter.take(List.of(original), "early", Trigger.SCHEDULED, () -> {}));
     }
 
     @Test

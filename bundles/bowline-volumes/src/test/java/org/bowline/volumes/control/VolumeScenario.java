@@ -107,7 +107,8 @@ abstract class VolumeScenario {
             resources.push(tasks::close);
             agent.peers.host(tasks);
             jobs = new Jobs(agent.group, agent.presence, kubernetes, audit);
-            hosts = new VolumeHosts(agent.group, agent.presence, agent.peers, local, records, jobs, catalog);
+            hosts = new VolumeHosts(
+                    agent.group, agent.presence, agent.peers, local, records, jobs, catalog, agent.store);
             resources.push(hosts::close);
             agent.peers.host(hosts);
             resources.push(new InventoryCollector(agent.group, agent.presence, hosts, inventories)::close);
