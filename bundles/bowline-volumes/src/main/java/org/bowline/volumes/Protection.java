@@ -90,6 +90,10 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                         "was replaced by a volume that this group has no record of",
                         "Bring back the hosts that are offline. Then choose the data to use from volume:snapshots, and run volume:restore "
                                 + claim + " --snapshot NAME.");
+            case BLOCKED ->
+                unavailable(
+                        "cannot be mounted",
+                        "Check that the host's disk is writable and has free space, and read its agent's log.");
             case MISBOUND ->
                 unavailable(
                         "is not in use, because its claim refers to an earlier volume",

@@ -34,7 +34,7 @@ record DepartureRules(ClusterVolumes cluster) {
         return switch (volume.fault()) {
             case MISSING -> Optional.of("its files are missing");
             case SUPERSEDED -> Optional.of("its host reports that it was replaced");
-            case NONE, MISBOUND -> Optional.empty();
+            case NONE, MISBOUND, BLOCKED -> Optional.empty();
         };
     }
 

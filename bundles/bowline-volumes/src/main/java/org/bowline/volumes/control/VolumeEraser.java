@@ -120,7 +120,7 @@ public final class VolumeEraser {
         } catch (IOException e) {
             throw new RefusedException(
                     NOT_ERASED,
-                    group.view().name(volume.host()) + " did not erase the volume: " + SnapshotRefusals.detail(e),
+                    group.view().name(volume.host()) + " did not confirm the deletion: " + SnapshotRefusals.detail(e),
                     e);
         }
         inventories.put(volume.host(), hosts.list(volume.host())); // or it would be listed as unrecorded for a moment

@@ -35,6 +35,8 @@ public final class VolumeIndex {
         MISSING,
         /** Its host knows that it was replaced, in a part of the log that a takeover has lost. */
         SUPERSEDED,
+        /** Its files are intact, but its host has failed to let pods mount them. */
+        BLOCKED,
         /** The claim is still bound to an earlier volume. */
         MISBOUND
     }

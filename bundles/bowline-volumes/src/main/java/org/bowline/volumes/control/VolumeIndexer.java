@@ -64,7 +64,10 @@ final class VolumeIndexer {
         if (stage == Stage.RETIRED) {
             return Fault.SUPERSEDED;
         }
-        return misbound ? Fault.MISBOUND : Fault.NONE;
+        if (misbound) {
+            return Fault.MISBOUND;
+        }
+        return stage == Stage.BLOCKED ? Fault.BLOCKED : Fault.NONE;
     }
 
     private void add(ClaimRecord record, ClaimRecord.Version version, Use use, Fault fault) {

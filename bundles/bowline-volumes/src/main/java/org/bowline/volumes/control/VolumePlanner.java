@@ -225,7 +225,7 @@ final class VolumePlanner {
             if (fault(volume) == Fault.MISBOUND || awaitsBackup(volume)) {
                 throw new RefusedException(SnapshotRefusals.BUSY, volume.claim() + " is about to get its data back");
             }
-            if (fault(volume) != Fault.NONE) {
+            if (fault(volume) != Fault.NONE && fault(volume) != Fault.BLOCKED) {
                 throw new RefusedException(
                         SnapshotRefusals.NO_COPY,
                         cluster.name(volume.host()) + " no longer has the current data of " + volume.claim());

@@ -265,8 +265,9 @@ public final class VolumeHosts implements ProtocolHandler {
 
     private StoredVolume reconcileVolume(String id, Description stored, FenceRules rules, GroupView view) {
         if (!Files.isDirectory(local.data(id))) {
+            // The remains of an interrupted deletion keep their stage, so that they are listed or discarded.
             return new StoredVolume(
-                    id, stored.claim(), stored.stage() == Stage.EPHEMERAL ? Stage.EPHEMERAL : Stage.MISSING, null);
+                    id, stored.claim(), rules.current().containsKey(id) ? Stage.MISSING : stored.stage(), null);
         }
         Description next = stored;
         Position position = Position.of(view);
@@ -277,7 +278,8 @@ public final class VolumeHosts implements ProtocolHandler {
                 apply(id, next, open);
             }
         }
-        return new StoredVolume(id, next.claim(), next.stage(), sizes.get(id));
+        boolean blocked = next.stage() != Stage.EPHEMERAL && rules.mayMount(id, next.stage()) && !local.isOpen(id);
+        return new StoredVolume(id, next.claim(), blocked ? Stage.BLOCKED : next.stage(), sizes.get(id));
     }
 
     private void apply(String id, Description next, boolean open) {
@@ -297,15 +299,21 @@ public final class VolumeHosts implements ProtocolHandler {
         try {
             List<String> ids = local.ids();
             sizes.keySet().retainAll(Set.copyOf(ids));
-            for (String id : ids) {
-                sizes.put(id, local.measure(id));
-            }
+            ids.forEach(this::measureVolume);
             discardAfterLeaving(ids);
         } catch (IOException e) {
             LOG.warn("Cannot maintain the volumes in {}: {}", local.root(), e.toString());
         }
         fencing.wake();
         return INTERVAL.plusNanos(IDLE_FACTOR * (System.nanoTime() - start));
+    }
+
+    private void measureVolume(String id) {
+        try {
+            sizes.put(id, local.measure(id));
+        } catch (IOException e) {
+            LOG.warn("Cannot measure the volume {}: {}", id, e.toString());
+        }
     }
 
     /** No controller discards the ephemeral volumes of a host that is no longer a node. */

@@ -29,6 +29,8 @@ public record StoredVolume(
         NEW,
         /** The volume has been current. */
         USED,
+        /** The volume is current, but the host has failed to let pods mount it. */
+        BLOCKED,
         /** The volume has been replaced. The host never lets a pod mount it again. */
         RETIRED,
         /** The volume belongs to a pod, and is discarded with it. */
