@@ -114,17 +114,13 @@ public final class ClaimBinder {
     private void provision(PersistentVolumeClaim claim, @Nullable ClaimRecord previous) throws IOException {
         String name = PersistentVolumes.name(claim);
         String selected = claim.getMetadata().getAnnotations().get(PersistentVolumes.SELECTED_NODE);
-        HostId host = kubernetes.nodes().stream()
-                .filter(node -> node.name().equals(selected) && !node.lost())
-                .map(KubernetesAccess.Node::host)
-                .findFirst()
-                .orElse(null);
+        HostId host = selectedHost(claim, kubernetes.nodes()).orElse(null);
         if (host == null) {
             claim.getMetadata().getAnnotations().remove(PersistentVolumes.SELECTED_NODE); // the scheduler chooses again
             ApiCalls.run(kubernetes.api().resource(claim)::update);
         } else if (PersistentVolumes.isEphemeral(claim)) {
             Source volume = new Source(name, PersistentVolumes.ephemeralId(claim), host);
-            hosts.create(volume, true);
+            createEphemeral(volume);
             write(new Origin(volume, PersistentVolumes.EPHEMERAL), null, claim);
         } else {
             long generation = records.nextGeneration(previous);
@@ -139,6 +135,20 @@ public final class ClaimBinder {
             LOG.info("Created the volume {} for {} on {}", volume.volume(), name, selected);
             write(new Origin(volume, generation), null, claim);
         }
+    }
+
+    /** Returns the host that the scheduler has chosen for a claim, unless that is lost. */
+    static Optional<HostId> selectedHost(PersistentVolumeClaim claim, List<KubernetesAccess.Node> nodes) {
+        String selected = claim.getMetadata().getAnnotations().get(PersistentVolumes.SELECTED_NODE);
+        return nodes.stream()
+                .filter(node -> node.name().equals(selected) && !node.lost())
+                .map(KubernetesAccess.Node::host)
+                .findFirst();
+    }
+
+    /** Has no effect if the volume exists. */
+    void createEphemeral(Source volume) throws IOException {
+        hosts.create(volume, true);
     }
 
     /** A conflict is no failure, because the change that caused it makes the caller read the objects again. */

@@ -1,9 +1,11 @@
 package org.bowline.volumes.control;
 
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,14 +23,17 @@ import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.volumes.control.BindingRules.Need;
 import org.bowline.volumes.control.PersistentVolumes.Origin;
+import org.bowline.volumes.node.HostWorkers;
 import org.bowline.volumes.state.ClaimRecord;
 import org.bowline.volumes.state.ClaimRecords;
 import org.bowline.volumes.state.Inventories;
+import org.bowline.volumes.state.Inventories.Inventory;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.StoredVolume;
 import org.bowline.volumes.state.StoredVolume.Stage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -42,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * Reconciles the storage class, the claims and the PersistentVolumes with the records, on the first ready node. It
  * finds work in the informer cache, and reads the affected objects again before it acts.
  *
- * <p>Owns the thread {@code bowline-volumes-claims}.
+ * <p>Owns the thread {@code bowline-volumes-claims}, and one for each host that it is calling.
  */
 @Component(
         immediate = true,
@@ -57,6 +62,16 @@ public final class ClaimController {
         void run() throws IOException;
     }
 
+    /**
+     * A task that calls a host. Those of one host never overlap, so no volume is discarded just before it is recorded.
+     */
+    private record HostTask(HostId host, Task task) implements Task {
+        @Override
+        public void run() throws IOException {
+            task.run();
+        }
+    }
+
     private final KubernetesAccess kubernetes;
     private final ClusterReader reader;
     private final ClaimRecords records;
@@ -65,6 +80,7 @@ public final class ClaimController {
     private final ClaimBinder binder;
     private final SnapshotCatalog catalog;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-volumes-claims", this::round);
+    private final HostWorkers workers = new HostWorkers("bowline-volumes-provision", loop::wake);
     private final Subscription watch;
 
     // Confined to the loop's thread.
@@ -95,6 +111,7 @@ public final class ClaimController {
     void close() {
         watch.close();
         loop.close();
+        workers.close();
     }
 
     private void onChange() {
@@ -108,8 +125,10 @@ public final class ClaimController {
             return MAX_RETRY;
         }
         ClusterState state;
+        List<KubernetesAccess.Node> nodes;
         try {
             state = reader.freshState();
+            nodes = kubernetes.nodes();
         } catch (IOException e) {
             LOG.trace("This node cannot reconcile the claims: {}", e.toString());
             return MAX_RETRY;
@@ -129,8 +148,9 @@ public final class ClaimController {
         }
         Map<String, Task> tasks = adoptions(state);
         if (tasks.isEmpty()) { // everything else relies on the records
-            addBindings(tasks, state, busy);
+            addBindings(tasks, state, busy, nodes);
             addDeletions(tasks, state);
+            addLostEphemeralVolumes(tasks, state, reachable);
             addDiscards(tasks, state, busy, reachable);
         }
         settled = tasks.isEmpty() ? input : List.of();
@@ -149,7 +169,8 @@ public final class ClaimController {
         return tasks;
     }
 
-    private void addBindings(Map<String, Task> tasks, ClusterState state, Set<String> busy) {
+    private void addBindings(
+            Map<String, Task> tasks, ClusterState state, Set<String> busy, List<KubernetesAccess.Node> nodes) {
         // An administrator may have made another class the default, so the class is only created, never updated.
         if (state.storageClasses().get(PersistentVolumes.STORAGE_CLASS).isEmpty()) {
             tasks.put(
@@ -166,15 +187,34 @@ public final class ClaimController {
             if (need == Need.REBIND || ClaimSwitch.isBlocked(claim)) {
                 tasks.put("reattach the current volumes of " + namespace, () -> rebind(namespace, state));
             } else if (need == Need.PROVISION || need == Need.BIND) {
-                tasks.put("provide a volume for " + name, () -> bind(name));
+                Task task = () -> bind(name);
+                Optional<HostId> host =
+                        need == Need.PROVISION ? ClaimBinder.selectedHost(claim, nodes) : Optional.empty();
+                tasks.put("provide a volume for " + name, host.isPresent() ? new HostTask(host.get(), task) : task);
             }
         }
     }
 
     private void bind(String claim) throws IOException {
         Optional<ClaimBinder.Binding> binding = binder.read(claim);
-        if (binding.isPresent()) {
+        if (binding.isEmpty()) {
+            return;
+        }
+        try {
             binder.bind(binding.get());
+        } catch (IOException e) {
+            report(binding.get().claim(), e);
+            throw e;
+        }
+    }
+
+    private void report(PersistentVolumeClaim claim, IOException failure) {
+        String message = "Bowline cannot provide the volume, and will retry: " + SnapshotRefusals.detail(failure);
+        Event event = PersistentVolumes.provisioningFailed(claim, message, Instant.now());
+        try {
+            ApiCalls.run(kubernetes.api().resource(event)::serverSideApply);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 
@@ -218,7 +258,28 @@ public final class ClaimController {
         }
     }
 
-    /** Adds at most one task for each host, so that a hostile host's inventory cannot keep this thread busy. */
+    /** A restore of etcd or of the site brings back pods whose ephemeral volumes no longer exist. */
+    private void addLostEphemeralVolumes(Map<String, Task> tasks, ClusterState state, Set<HostId> reachable) {
+        Map<HostId, Inventory> reported = inventories.all();
+        List<Source> claimed = state.volumes().all().stream()
+                .flatMap(volume -> PersistentVolumes.origin(volume).stream())
+                .filter(origin -> origin.generation() == PersistentVolumes.EPHEMERAL)
+                .map(Origin::source)
+                .filter(volume ->
+                        reachable.contains(volume.host()) && catalog.mayHold(volume.host()) && isClaimed(volume, state))
+                .toList();
+        for (Source volume : claimed) {
+            List<StoredVolume> stored =
+                    reported.getOrDefault(volume.host(), Inventory.EMPTY).volumes();
+            if (stored.stream().noneMatch(one -> one.id().equals(volume.volume()))) {
+                tasks.put(
+                        "create the ephemeral volume of " + volume.claim(),
+                        new HostTask(volume.host(), () -> binder.createEphemeral(volume)));
+            }
+        }
+    }
+
+    /** Limits the tasks of each host, because a hostile one can invent any number of volumes. */
     private void addDiscards(Map<String, Task> tasks, ClusterState state, Set<String> busy, Set<HostId> reachable) {
         inventories.all().forEach((host, inventory) -> {
             List<Source> leftovers = inventory.volumes().stream()
@@ -227,12 +288,13 @@ public final class ClaimController {
                     .filter(volume -> !busy.contains(volume.claim()) && !isClaimed(volume, state))
                     .limit(MAX_DISCARDS)
                     .toList();
-            if (reachable.contains(host) && !leftovers.isEmpty()) {
-                tasks.put("discard the leftover volumes on " + jobs.voters().name(host), () -> {
-                    for (Source volume : leftovers) {
-                        binder.discard(volume);
-                    }
-                });
+            if (reachable.contains(host)) {
+                for (Source volume : leftovers) {
+                    tasks.put(
+                            "discard the volume " + volume.volume() + " on "
+                                    + jobs.voters().name(host),
+                            new HostTask(host, () -> binder.discard(volume)));
+                }
             }
         });
     }
@@ -253,18 +315,31 @@ public final class ClaimController {
         attempts.keySet().retainAll(tasks.keySet());
         Duration next = MAX_RETRY;
         for (Map.Entry<String, Task> task : tasks.entrySet()) {
+            HostId host = task.getValue() instanceof HostTask remote ? remote.host() : null;
+            if (host != null && workers.isBusy(host)) {
+                continue;
+            }
             Backoff backoff = attempts.computeIfAbsent(
                     task.getKey(), key -> new Backoff(System::nanoTime, FIRST_RETRY, MAX_RETRY));
             if (backoff.isDue() && jobs.voters().isFirst()) {
-                try {
-                    task.getValue().run();
-                } catch (IOException e) {
-                    LOG.warn("Cannot {}; will retry: {}", task.getKey(), SnapshotRefusals.detail(e));
+                Runnable attempt = () -> attempt(task.getKey(), task.getValue());
+                if (host == null) {
+                    attempt.run();
+                } else {
+                    workers.start(host, attempt);
                 }
                 backoff.recordFailure();
             }
             next = ReconcileLoop.min(next, backoff.remaining());
         }
         return next;
+    }
+
+    private static void attempt(String description, Task task) {
+        try {
+            task.run();
+        } catch (IOException e) {
+            LOG.warn("Cannot {}; will retry: {}", description, SnapshotRefusals.detail(e));
+        }
     }
 }

@@ -1,6 +1,9 @@
 package org.bowline.volumes.control;
 
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -9,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,6 +106,30 @@ final class PersistentVolumes {
 
     static boolean isBound(PersistentVolumeClaim claim) {
         return "Bound".equals(claim.getStatus().getPhase());
+    }
+
+    /** Returns a warning that replaces the claim's previous one. */
+    static Event provisioningFailed(PersistentVolumeClaim claim, String message, Instant now) {
+        ObjectMeta metadata = claim.getMetadata();
+        return new EventBuilder()
+                .withNewMetadata()
+                .withNamespace(metadata.getNamespace())
+                .withName("provisioning-" + metadata.getUid())
+                .endMetadata()
+                .withNewInvolvedObject()
+                .withKind(claim.getKind())
+                .withNamespace(metadata.getNamespace())
+                .withName(metadata.getName())
+                .withUid(metadata.getUid())
+                .endInvolvedObject()
+                .withNewSource()
+                .withComponent(PROVISIONER)
+                .endSource()
+                .withType("Warning")
+                .withReason("ProvisioningFailed")
+                .withMessage(message)
+                .withLastTimestamp(now.toString())
+                .build();
     }
 
     static StorageClass storageClass() {

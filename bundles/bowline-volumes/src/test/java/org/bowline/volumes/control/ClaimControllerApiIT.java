@@ -10,9 +10,14 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.transport.Channel;
 import org.bowline.base.process.FileTree;
 import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
@@ -49,6 +54,8 @@ class ClaimControllerApiIT extends VolumeScenario {
     /** Leaves the objects as an etcd snapshot from before the move has them. */
     private void bindToOriginal(Source moved) {
         deleteClaim();
+        await().until(() ->
+                "Released".equals(persistentVolume(moved).getStatus().getPhase()));
         api.resource(persistentVolume(moved))
                 .accept(volume -> volume.getMetadata().setFinalizers(List.of()));
         api.resource(persistentVolume(moved)).delete();
@@ -192,6 +199,88 @@ class ClaimControllerApiIT extends VolumeScenario {
         await().until(() -> !a.inventories.all().containsKey(c.id)
                 && persistentVolume(volume).isMarkedForDeletion());
         assertThat(c.local.root()).isEmptyDirectory();
+    }
+
+    @Test
+    void anEphemeralVolumeThatEtcdBringsBackIsCreatedAgain() throws IOException {
+        PersistentVolumeClaim scratch = Fixtures.pending(namespace + "/owner-scratch", "c");
+        scratch.getMetadata().setOwnerReferences(List.of(Fixtures.owner("Pod")));
+        PersistentVolumeClaim created = api.resource(scratch).create();
+        Source volume = new Source(namespace + "/owner-scratch", PersistentVolumes.ephemeralId(created), c.id);
+        a.binder.bind(a.binder.read(volume.claim()).orElseThrow());
+        SERVER.awaitState(state -> state.claims().in(namespace).stream()
+                        .filter(PersistentVolumes::isBound)
+                        .count()
+                == 2);
+        a.hosts.discard(volume);
+
+        a.startClaimController();
+
+        await().until(() -> isOpen(volume));
+    }
+
+    @Test
+    void aSilentHostDelaysNeitherTheClaimsNorTheInventoriesOfOthers() {
+        AtomicInteger waiting = new AtomicInteger();
+        c.agent.peers.host(new ProtocolHandler() {
+            @Override
+            public String protocol() {
+                return c.hosts.protocol();
+            }
+
+            @Override
+            public void handle(Channel channel) throws IOException {
+                waiting.incrementAndGet();
+                channel.input().readAllBytes();
+            }
+        });
+        c.agent.presence.publish("volumes", new byte[] {'?'});
+        api.resource(Fixtures.pending(namespace + "/blocked", "c")).create();
+        a.startClaimController();
+        await().until(() -> waiting.get() == 2);
+
+        api.resource(Fixtures.pending(namespace + "/log", "b")).create();
+
+        await().atMost(Duration.ofSeconds(25)) // less than the timeout of a call
+                .until(() -> a.inventories.all().get(b.id).volumes().size() == 2);
+    }
+
+    @Test
+    void aFailureToProvisionIsAnEventOfTheClaim() throws IOException {
+        Files.createFile(c.local.root());
+        api.resource(Fixtures.pending(namespace + "/log", "c")).create();
+
+        a.startClaimController();
+
+        await().untilAsserted(() -> assertThat(
+                        api.v1().events().inNamespace(namespace).list().getItems())
+                .anyMatch(event -> event.getInvolvedObject().getName().equals("log")
+                        && event.getMessage().contains(c.local.root().toString())));
+    }
+
+    @Test
+    void aVolumeThatItsHostCannotOpenIsFaulty() throws IOException {
+        Path link = b.local.link(original.volume());
+        Path obstacle = Files.createDirectories(link.resolveSibling("volume.json.tmp/obstacle"));
+        Files.delete(link);
+
+        assertThat(reportedBy(b).find(original.volume()).orElseThrow().fault()).isEqualTo(Fault.BLOCKED);
+        Files.delete(obstacle);
+        assertThat(reportedBy(b).find(original.volume()).orElseThrow().fault()).isEqualTo(Fault.NONE);
+    }
+
+    @Test
+    void anUnrecordedVolumeStaysListedIfItsDeletionIsInterrupted() throws IOException {
+        String id = "pvc-" + "a".repeat(36);
+        Path remains = Files.createDirectories(b.local.data(id).resolveSibling("erasing"));
+        Files.copy(
+                b.local.data(original.volume()).resolveSibling("volume.json"), remains.resolveSibling("volume.json"));
+
+        assertThat(reportedBy(b).find(id).map(Volume::use)).contains(Use.UNRECORDED);
+    }
+
+    private VolumeIndex reportedBy(Components host) throws IOException {
+        return VolumeIndexer.index(a.records.all(), Map.of(host.id, a.hosts.list(host.id)), SERVER.state());
     }
 
     @Test
