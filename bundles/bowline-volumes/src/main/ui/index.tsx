@@ -60,6 +60,7 @@ const TRIGGERS: Record<SnapshotRow['trigger'], string> = {
 };
 
 const PAGE_SIZE = 15;
+const BUTTONS = { display: 'flex', flexWrap: 'wrap', gap: '6px', maxWidth: '100%' };
 
 /** A change that needs confirmation. The target is a namespace, or `namespace/claim`. */
 interface Change {
@@ -179,7 +180,7 @@ function VolumeActions({ page, volume }: { page: Page; volume: Volume }) {
     </Button>
   );
   return (
-    <div style={{ display: 'flex', flexWrap: 'wrap', gap: '6px', minWidth: '12rem' }}>
+    <div style={{ ...BUTTONS, width: '12rem' }}>
       {inUse ? (
         <Button label={`Snapshot ${claim}`} busy={busy} reason={notOperator} onClick={take}>
           Snapshot
@@ -256,11 +257,14 @@ function Snapshots({ page, all, volumes }: { page: Page; all: SnapshotRow[]; vol
             </td>
             <td data-label="Size">{bytes(one.bytes)}</td>
             <td data-label="Stored on">{one.copies.join(', ') || 'No reachable host'}</td>
-            <td class="end" style={{ whiteSpace: 'nowrap' }}>
-              <Button label={`Files of the snapshot ${one.name}`} reason={notAdmin} onClick={() => browse(one)}>
-                Files
-              </Button>{' '}
-              {button('Restore', one.name)} {button('Delete', one.name)}
+            <td class="end">
+              <div style={{ ...BUTTONS, width: 'max-content' }}>
+                <Button label={`Files of the snapshot ${one.name}`} reason={notAdmin} onClick={() => browse(one)}>
+                  Files
+                </Button>
+                {button('Restore', one.name)}
+                {button('Delete', one.name)}
+              </div>
             </td>
           </tr>
         ))}
