@@ -86,7 +86,7 @@ class FullVolumeLongIT extends ApplicationScenario {
                 .isThrownBy(() -> inFilesPod("dd if=/dev/zero of=/first/huge bs=1M"))
                 .withMessageNotContaining("No space");
 
-        assertThat(freeMebibytes()).isBetween(2048L, 3072L);
+        assertThat(freeMebibytes()).isBetween(3072L, 4096L);
         site.stopAgent(edge(1));
         site.startAgent(edge(1));
         eventually(() -> assertThat(rest().get("/site-problems").toString())

@@ -329,5 +329,7 @@ class DiskContentStoreTest {
         assertThat(StoreCapacity.reserve(1L << 30)).isEqualTo(256L << 20);
         assertThat(StoreCapacity.reserve(20L << 30)).isEqualTo(2L << 30);
         assertThat(StoreCapacity.reserve(1L << 40)).isEqualTo((1L << 40) / 20);
+        assertThat(StoreCapacity.privateReserve(1L << 30)).isEqualTo(384L << 20);
+        assertThat(StoreCapacity.privateReserve(20L << 30)).isEqualTo(3L << 30);
     }
 }

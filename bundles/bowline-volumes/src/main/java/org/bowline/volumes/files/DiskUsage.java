@@ -18,6 +18,22 @@ public record DiskUsage(long bytes, long files) {
 
     /** The size of a file system, and what is available to users other than root, as the kubelet sees it. */
     public record Disk(DiskUsage total, DiskUsage free) {
+        /**
+         * Returns the unit of the limits on free bytes. It shrinks with a small disk, which would otherwise always be
+         * low.
+         */
+        public long margin() {
+            return Math.min(1L << 30, total.bytes() / 8);
+        }
+
+        /**
+         * Returns the bytes that snapshots and restores leave free: one margin more than a volume needs to keep
+         * running.
+         */
+        public long reserve() {
+            return 3 * margin();
+        }
+
         /** Returns the file system that contains a path, at the cost of one system call. */
         public static Disk of(Path path) throws IOException {
             long[] status = new long[16]; // struct statvfs

@@ -17,6 +17,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.base.process.FileTree;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.volumes.files.DiskUsage.Disk;
 import org.bowline.volumes.tree.Block;
 import org.bowline.volumes.tree.Compression;
 import org.bowline.volumes.tree.FileEntry;
@@ -31,7 +32,6 @@ import org.bowline.volumes.tree.ValidatingReader;
 public final class Extractor {
     private static final int PAGE = 4096; // bytes; the granularity of holes
     private static final byte[] ZEROS = new byte[PAGE];
-    private static final long MAX_RESERVE = 2L << 30; // bytes
 
     private final ChunkStore store;
     private final ValidatingReader tree;
@@ -47,17 +47,13 @@ public final class Extractor {
         data = Libc.raw(directory.resolve("data"));
         links = Libc.raw(Files.createDirectory(directory.resolve("links")));
         disk = Files.getFileStore(directory);
-        reserve = reserveOf(disk);
-    }
-
-    private static long reserveOf(FileStore disk) throws IOException {
-        return Math.min(disk.getTotalSpace() / 10, MAX_RESERVE);
+        reserve = Disk.of(directory).reserve();
     }
 
     /** Returns how many bytes can be extracted into a directory. */
     public static long freeSpace(Path directory) throws IOException {
-        FileStore disk = Files.getFileStore(directory);
-        return Math.max(0, disk.getUsableSpace() - reserveOf(disk));
+        Disk disk = Disk.of(directory);
+        return Math.max(0, disk.free().bytes() - disk.reserve());
     }
 
     /** Estimates how many bytes a tree needs on disk. Holes need none, and hard links count once. */

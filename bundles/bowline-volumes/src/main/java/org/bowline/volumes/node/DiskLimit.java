@@ -11,7 +11,6 @@ import org.bowline.volumes.files.DiskUsage.Disk;
  * large volume that is idle would not help. Does no I/O. Not thread-safe.
  */
 final class DiskLimit {
-    private static final long GIB = 1L << 30;
 
     /** Each resource has a minimum that must stay free, and is low within a margin above that minimum. */
     enum Resource {
@@ -38,17 +37,15 @@ final class DiskLimit {
     private long headroom(Disk disk) {
         return switch (resource) {
             case EXCESS ->
-                disk.free().bytes() - Math.max(2 * margin(disk), disk.total().bytes() / 20);
+                disk.free().bytes() - Math.max(disk.reserve(), disk.total().bytes() / 20);
             case SPACE -> disk.free().bytes() - margin(disk);
             case INODES -> disk.free().files() - disk.total().files() / 100;
         };
     }
 
-    /** Shrinks with a small disk, which would otherwise always be low. Zero if there is no fixed number of inodes. */
+    /** Zero if there is no fixed number of inodes. */
     private long margin(Disk disk) {
-        return resource == Resource.INODES
-                ? disk.total().files() / 50
-                : Math.min(GIB, disk.total().bytes() / 8);
+        return resource == Resource.INODES ? disk.total().files() / 50 : disk.margin();
     }
 
     private long used(Sample volume) {
@@ -59,9 +56,9 @@ final class DiskLimit {
         };
     }
 
-    /** Returns whether to warn. */
+    /** Returns whether to warn. A volume beyond its claim's size has caused an alert already. */
     boolean isNearlyLow(Disk disk) {
-        return headroom(disk) < 2 * margin(disk);
+        return resource == Resource.EXCESS ? isLow(disk) : headroom(disk) < 2 * margin(disk);
     }
 
     private boolean isLow(Disk disk) {

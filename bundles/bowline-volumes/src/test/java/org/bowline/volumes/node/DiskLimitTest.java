@@ -43,7 +43,15 @@ class DiskLimitTest {
     @Test
     void stopsASlowWriterBeforeEvictionsAndBeyondItsClaimBeforeSnapshotsFail() {
         assertThat(freeWhenStopped(space)).isBetween(1700L, 2048L);
-        assertThat(freeWhenStopped(new DiskLimit(Resource.EXCESS))).isBetween(2700L, 3072L);
+        assertThat(freeWhenStopped(new DiskLimit(Resource.EXCESS))).isBetween(3700L, 4096L);
+    }
+
+    @Test
+    void aVolumeCanStillGrowAfterSnapshotsOrARestoreHaveUsedAllTheyMay() {
+        long left = free(0).reserve() >> 20;
+        space.reset(free(left), volumes(0, 0));
+
+        assertThat(space.findOffender(free(left - 900), volumes(900, 0))).isEmpty();
     }
 
     private static long freeWhenStopped(DiskLimit limit) {
@@ -112,7 +120,7 @@ class DiskLimitTest {
 
         assertThat(excess.canGrow(free(2800), volume(1100))).isFalse();
         assertThat(excess.canGrow(free(2800), volume(900))).isTrue();
-        assertThat(excess.canGrow(free(3200), volume(1100))).isTrue();
+        assertThat(excess.canGrow(free(4200), volume(1100))).isTrue();
     }
 
     @Test
