@@ -56,6 +56,22 @@ public final class SpaceMonitor implements SiteCheck {
         return reports;
     }
 
+    /** Shows the volumes in use that their hosts have stopped as unavailable. */
+    List<VolumeStatus> markStopped(List<VolumeStatus> volumes) {
+        Map<HostId, DiskReport> reports = reports();
+        if (reports.isEmpty()) {
+            return volumes;
+        }
+        VolumeIndex index = reader.recorded();
+        return volumes.stream()
+                .map(status -> index.find(status.volume())
+                        .filter(volume -> volume.isCurrent() && status.state() != VolumeStatus.State.UNUSED)
+                        .flatMap(volume -> whyStopped(volume.source(), reports, status.hostName()))
+                        .map(status::stopped)
+                        .orElse(status))
+                .toList();
+    }
+
     @Override
     public List<Finding> problems() {
         return findings(reader.recorded(), reports(), group.view()::name);
@@ -65,12 +81,14 @@ public final class SpaceMonitor implements SiteCheck {
             VolumeIndex volumes, Map<HostId, DiskReport> reports, Function<HostId, String> names) {
         List<Finding> findings = new ArrayList<>();
         for (VolumeIndex.Volume volume : volumes.all()) {
+            Source source = volume.source();
+            Optional<Reason> stopped = whyStopped(source, reports, names.apply(source.host()));
             if (volume.isCurrent()) {
-                Source source = volume.source();
-                whyStopped(source, reports, names.apply(source.host()))
-                        .map(reason -> finding(source.claim(), reason, true))
+                stopped.map(reason -> finding(source.claim(), reason, true))
                         .or(() -> checkSize(volume))
                         .ifPresent(findings::add);
+            } else if (volume.use() == VolumeIndex.Use.UNRECORDED) { // fenced, but it may still have pods
+                stopped.ifPresent(reason -> findings.add(finding(source.volume(), reason, true)));
             }
         }
         reports.forEach((host, report) -> {

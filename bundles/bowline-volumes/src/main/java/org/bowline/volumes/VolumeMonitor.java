@@ -46,6 +46,7 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
     private final SnapshotCatalog catalog;
     private final Jobs jobs;
     private final ClusterReader reader;
+    private final SpaceMonitor space;
     private volatile @Nullable Assessment last;
 
     /** @param revision the group's revision, which covers the jobs and failures */
@@ -63,12 +64,14 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
             @Reference Group group,
             @Reference SnapshotCatalog catalog,
             @Reference Jobs jobs,
-            @Reference ClusterReader reader) {
+            @Reference ClusterReader reader,
+            @Reference SpaceMonitor space) {
         this.kubernetes = kubernetes;
         this.group = group;
         this.catalog = catalog;
         this.jobs = jobs;
         this.reader = reader;
+        this.space = space;
     }
 
     /**
@@ -77,6 +80,12 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
      * @throws RefusedException {@code USE_THE_LEADER} if the group has a cluster, and this is not a control-plane node
      */
     public VolumeList volumes() throws RefusedException {
+        VolumeList list = protection();
+        return new VolumeList(space.markStopped(list.items()), list.ageSeconds());
+    }
+
+    /** Ignores whether a volume is stopped, for which {@link SpaceMonitor} sends the alert. */
+    private VolumeList protection() throws RefusedException {
         Optional<Long> age = Optional.empty();
         if (!reader.hasCluster()) {
             return new VolumeList(reader.recorded().all().isEmpty() ? List.of() : assess(reader.withoutCluster()), age);
@@ -130,7 +139,7 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
 
     private List<VolumeStatus> monitored() {
         try {
-            return group.view().voter() ? volumes().items() : List.of();
+            return group.view().voter() ? protection().items() : List.of();
         } catch (RefusedException e) {
             LOG.trace("This host does not monitor the volumes: {}", e.detail());
             return List.of();
@@ -154,7 +163,7 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
 
     @Override
     public void collect(Metrics metrics) {
-        monitored().stream()
+        space.markStopped(monitored()).stream()
                 .filter(volume -> !NOT_IN_USE.contains(volume.state()))
                 .forEach(volume -> {
                     String[] labels = {"claim", volume.claim()};

@@ -28,6 +28,11 @@ public record VolumeStatus(
         Optional<SnapshotRow> newest,
         Optional<Reason> problem,
         String activity) {
+    VolumeStatus stopped(Reason reason) {
+        return new VolumeStatus(
+                claim, volume, hostName, bytes, capacity, State.UNAVAILABLE, "", newest, Optional.of(reason), activity);
+    }
+
     /** How well a volume is protected, or why it is not in use. The states of a claim's current volume are first. */
     public enum State {
         /** Enough other nodes have a recent snapshot. */

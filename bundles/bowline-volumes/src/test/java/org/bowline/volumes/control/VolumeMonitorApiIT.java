@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
@@ -20,6 +21,7 @@ import org.bowline.testkit.TestServices;
 import org.bowline.volumes.SnapshotRow;
 import org.bowline.volumes.VolumeStatus;
 import org.bowline.volumes.shell.VolumeCommands;
+import org.bowline.volumes.state.DiskReport;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,20 @@ class VolumeMonitorApiIT extends VolumeScenario {
                 .contains("Erased");
         assertThat(rows(original)).doesNotExist();
         await().until(() -> a.monitor.volumes().items().isEmpty());
+    }
+
+    @Test
+    void aStoppedVolumeIsUnavailableDespiteItsCopies() throws IOException {
+        snapshot("first");
+        String id = original.volume();
+        assertThat(status(id).state()).isEqualTo(VolumeStatus.State.PROTECTED);
+
+        b.agent.presence.publish(DiskReport.PRESENCE_KEY, Json.bytes(new DiskReport(false, List.of(id))));
+
+        assertThat(status(id).state()).isEqualTo(VolumeStatus.State.UNAVAILABLE);
+        assertThat(status(id).problem().orElseThrow().detail()).contains("filling the disk");
+        assertThat(gauges()).containsEntry("bowline_volume_protected", 0);
+        assertThat(a.monitor.problems()).as("a second alert").isEmpty();
     }
 
     private VolumeStatus status(String id) throws IOException {

@@ -128,7 +128,13 @@ abstract class VolumeScenario {
                     catalog,
                     new SpaceMonitor(agent.group, agent.presence, reader));
             snapshots = new Snapshots(agent.group, catalog, jobs, reader, audit);
-            monitor = new VolumeMonitor(kubernetes, agent.group, catalog, jobs, reader);
+            monitor = new VolumeMonitor(
+                    kubernetes,
+                    agent.group,
+                    catalog,
+                    jobs,
+                    reader,
+                    new SpaceMonitor(agent.group, agent.presence, reader));
         }
 
         void startController() {
