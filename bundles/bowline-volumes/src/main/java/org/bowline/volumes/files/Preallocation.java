@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Preallocation {
     private static final long MIN_GAIN = 1 << 20; // bytes for each file
+    private static final int READ_ONLY = 0; // O_RDONLY
 
     private interface HoleConsumer {
         void accept(long offset, long length) throws IOException;
@@ -25,7 +26,7 @@ public final class Preallocation {
     public static boolean release(Path directory) throws IOException {
         AtomicBoolean complete = new AtomicBoolean(true);
         DiskUsage.walk(directory, (parent, name, allocation) -> {
-            try (OpenFile file = allocation.bytes() < MIN_GAIN ? null : openRegular(parent, name)) {
+            try (OpenFile file = allocation.bytes() < MIN_GAIN ? null : openRegular(parent, name, Libc.O_RDWR)) {
                 if (file != null && unwritten(file) >= MIN_GAIN) {
                     if (lease(file)) {
                         punch(file);
@@ -38,12 +39,25 @@ public final class Preallocation {
         return complete.get();
     }
 
-    private static @Nullable OpenFile openRegular(OpenFile parent, String name) throws IOException {
+    /** Returns the unwritten bytes below a directory. Evicts its large files from the page cache. */
+    public static long measure(Path directory) throws IOException {
+        LongAdder bytes = new LongAdder();
+        DiskUsage.walk(directory, (parent, name, allocation) -> {
+            try (OpenFile file = allocation.bytes() < MIN_GAIN ? null : openRegular(parent, name, READ_ONLY)) {
+                if (file != null) {
+                    bytes.add(Math.max(0, unwritten(file)) / allocation.links());
+                }
+            }
+        });
+        return bytes.sum();
+    }
+
+    private static @Nullable OpenFile openRegular(OpenFile parent, String name, int access) throws IOException {
         try (OpenFile reference = parent.child(name)) {
             if (reference == null || reference.status("").type() != FileStatus.REGULAR) {
                 return null;
             }
-            int flags = Libc.O_RDWR | Libc.O_NONBLOCK | Libc.O_CLOEXEC;
+            int flags = access | Libc.O_NONBLOCK | Libc.O_CLOEXEC;
             int file = Libc.openat(Libc.AT_FDCWD, Libc.cString(reference.path()), flags, 0);
             return file < 0 ? null : new OpenFile(file); // for example, it is immutable or being executed
         }

@@ -39,6 +39,7 @@ class DiskUsageTest {
                 echo row >tail; fallocate -nl 40M tail; mkfifo fifo
                 """);
         String before = run(volume, LIST);
+        assertThat(Preallocation.measure(volume)).isBetween(72 * MIB, 81 * MIB);
 
         assertThat(Preallocation.release(volume)).isTrue();
 
