@@ -1,5 +1,7 @@
 package org.bowline.testkit.safety;
 
+import java.util.EnumSet;
+
 /** A fault, or an operation that touches data. Its effect lasts until {@link SafetyTarget#repair}. */
 public enum Action {
     POWER_CUT_ONE,
@@ -35,5 +37,9 @@ public enum Action {
     HOT_UPDATE,
     DELETE_CLUSTER,
     /** Backs up the site, destroys all hosts, and restores the backup on a new one. */
-    SITE_RESTORE
+    SITE_RESTORE;
+
+    boolean isFault() {
+        return EnumSet.range(POWER_CUT_ONE, CORRUPT_CHUNKS).contains(this);
+    }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.bowline.api.operation.Operation;
 public final class SafetyRun {
     private static final int MAX_OVERLAP = 20; // ticks between the starts of two actions
     private static final int RETRY_TICKS = 30; // a disturbed site may need time to notice a fault
+    private static final Duration STATUS_LIMIT = Duration.ofMinutes(2); // to notice a fault
     private static final Set<Operation.Status> WAITING = Set.of(Operation.Status.PENDING, Operation.Status.PAUSED);
     private static final Set<Action> REPLACING = Set.of(Action.RESTORE, Action.RESET, Action.ROLLBACK);
 
@@ -117,6 +119,10 @@ public final class SafetyRun {
             } else if (i < round.size() - 1) {
                 pause(random.nextInt(MAX_OVERLAP));
             }
+            if (action.isFault() && i == round.size() - 1) {
+                pause(choices.nextInt(
+                        MAX_OVERLAP)); // otherwise the repair would end the fault before it has any effect
+            }
             write();
         }
     }
@@ -173,20 +179,25 @@ public final class SafetyRun {
     /** Checks what must hold even while the faults last. */
     private void checkStatus() {
         awaitOperations();
+        Duration limit = Collections.min(List.of(patience, STATUS_LIMIT));
         eventually(
                 "healthy means that a request succeeds",
+                limit,
                 () -> assertThat(!target.reportsHealthy() || write()).isTrue());
         eventually(
                 "only one writer is reachable",
+                limit,
                 () -> assertThat(target.writers()).hasSizeLessThan(2));
-        eventually("no pod is frozen", () -> assertThat(target.frozen()).isEmpty());
+        eventually("no pod is frozen", limit, () -> assertThat(target.frozen()).isEmpty());
     }
 
     private void awaitOperations() {
         eventually(
                 "every operation has finished or shows why it waits",
                 () -> assertThat(unfinished())
-                        .allMatch(operation -> !explanation(operation).isEmpty()));
+                        .filteredOn(operation -> explanation(operation).isEmpty())
+                        .map(operation -> operation.title() + " " + operation.steps())
+                        .isEmpty());
     }
 
     private void repairAndCheck() {
@@ -272,16 +283,27 @@ public final class SafetyRun {
         void run() throws IOException;
     }
 
-    /** Unlike Awaitility, this accepts a success that took longer than the limit, as the restore of a site can. */
     private void eventually(String guarantee, Check check) {
+        eventually(guarantee, patience, check);
+    }
+
+    /** Unlike Awaitility, this accepts a success that took longer than the limit, as the restore of a site can. */
+    private void eventually(String guarantee, Duration limit, Check check) {
         long start = System.nanoTime();
+        long reportAfter = tick.toNanos() * RETRY_TICKS;
         while (true) {
             try {
                 check.run();
                 return;
             } catch (IOException | AssertionError e) {
-                if (System.nanoTime() - start >= patience.toNanos()) {
+                long waited = System.nanoTime() - start;
+                if (waited >= limit.toNanos()) {
                     throw new AssertionError("Violated: " + guarantee + ". " + e.getMessage(), e);
+                }
+                if (waited >= reportAfter) {
+                    history.log("  waiting until %s: %.500s"
+                            .formatted(guarantee, String.valueOf(e.getMessage()).replaceAll("\\s+", " ")));
+                    reportAfter = waited * 2;
                 }
                 pause(2);
             }
