@@ -24,13 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.bowline.api.operation.Operation;
-import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
+import org.bowline.spi.rest.ApiJson;
 import org.bowline.testkit.safety.Action;
 import org.bowline.testkit.safety.Choices;
 import org.bowline.testkit.safety.DataHistory;
@@ -50,6 +50,7 @@ final class GuestbookTarget implements SafetyTarget {
     private final SiteOperator operator;
     private final HttpClient client = HttpClient.newBuilder()
             .proxy(HttpClient.Builder.NO_PROXY)
+            .connectTimeout(Duration.ofSeconds(2))
             .version(HttpClient.Version.HTTP_1_1)
             .build();
     private final List<String> etcdSnapshots = new ArrayList<>();
@@ -237,12 +238,12 @@ final class GuestbookTarget implements SafetyTarget {
     @Override
     public void write(long row) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + site.virtualIp() + ":8080/cgi-bin/entries"))
-                .timeout(Duration.ofSeconds(10))
+                .timeout(Duration.ofSeconds(5))
                 .POST(HttpRequest.BodyPublishers.ofString(Long.toString(row)))
                 .build();
         try { // the request's own timeout does not cover a power cut during the response
             int status = client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                    .orTimeout(15, TimeUnit.SECONDS)
+                    .orTimeout(6, TimeUnit.SECONDS)
                     .join()
                     .statusCode();
             if (status != 200) {
@@ -267,7 +268,7 @@ final class GuestbookTarget implements SafetyTarget {
             return List.of();
         }
         return List.of(
-                Json.MAPPER.treeToValue(operator.rest().get("/operations").required("items"), Operation[].class));
+                ApiJson.MAPPER.treeToValue(operator.rest().get("/operations").required("items"), Operation[].class));
     }
 
     @Override

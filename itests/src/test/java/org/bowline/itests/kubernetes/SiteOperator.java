@@ -188,7 +188,13 @@ final class SiteOperator {
                             "parameters",
                             parameters));
         }
-        require(cluster.path("state").asText().equals("running"), cluster);
+        List<String> states = cluster.path("nodes")
+                .valueStream()
+                .map(node ->
+                        node.path("name").asText() + " " + node.path("state").asText() + " "
+                                + node.path("reason").asText())
+                .toList();
+        require(cluster.path("state").asText().equals("running"), cluster.path("state") + " " + states);
         if (!missing.isEmpty()) {
             confirm("POST", "/cluster/nodes", Map.of("nodes", missing));
         }
@@ -198,10 +204,10 @@ final class SiteOperator {
                                 .filter(node -> node.path("state").asText().equals("running"))
                                 .count()
                         == NODES,
-                cluster);
+                states);
     }
 
-    private static void require(boolean condition, JsonNode status) throws IOException {
+    private static void require(boolean condition, Object status) throws IOException {
         if (!condition) {
             throw new IOException("The site reports " + status);
         }
