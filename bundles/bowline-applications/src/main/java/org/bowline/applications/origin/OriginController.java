@@ -99,8 +99,6 @@ public final class OriginController implements AutoCloseable {
             boolean hasCluster = kubernetes.clusterId().isPresent();
             if (!voter) {
                 files.deleteIfDemoted(view.id());
-            } else if (!hasCluster && view.leads()) {
-                files.keepAfterDemotion();
             }
             if (voter && hasCluster) {
                 reconcile(view, kubernetes.state());

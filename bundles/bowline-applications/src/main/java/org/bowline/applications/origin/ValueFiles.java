@@ -108,13 +108,6 @@ public final class ValueFiles implements BackupPart {
         }
     }
 
-    /** Undoes {@link #markVoter}. Without a cluster, the next leader cannot get the values from their Secrets. */
-    synchronized void keepAfterDemotion() throws IOException {
-        if (Files.exists(groupFile.path())) {
-            groupFile.delete();
-        }
-    }
-
     private boolean wasVoter(String groupId) throws IOException {
         return groupFile
                 .readOrDelete(bytes -> new String(bytes, StandardCharsets.UTF_8))
