@@ -6,16 +6,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.bowline.api.Subscription;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ApplicationData;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.ObjectIndex;
+import org.bowline.volumes.api.Origin;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -41,6 +44,9 @@ public final class OriginController implements AutoCloseable {
     /** What a round depends on, in a form that is cheap to compare. */
     private record Inputs(String groupId, long revision, boolean leads, ObjectIndex<?> secrets) {}
 
+    /** What the origins depend on. Most commits change none of it, and reading every release is expensive. */
+    private record OriginInputs(ObjectIndex<?> secrets, Map<String, Optional<Origin>> volumes, Set<ReleaseName> busy) {}
+
     private final KubernetesAccess kubernetes;
     private final Group group;
     private final ApplicationData data;
@@ -53,6 +59,7 @@ public final class OriginController implements AutoCloseable {
     // Confined to the loop's thread.
     private final Map<String, Long> unusedSince = new HashMap<>();
     private @Nullable Inputs reconciled;
+    private @Nullable OriginInputs updated;
 
     @Activate
     public OriginController(
@@ -124,13 +131,23 @@ public final class OriginController implements AutoCloseable {
             new ValueStore(kubernetes, files).replicate(data.requireVolumes().originsInUse(), cluster);
             files.markVoter(view.id());
             if (view.leads()) {
-                origins.updateIdle(cluster);
+                updateOrigins(cluster);
             }
         }
         if (changed || unusedSince.values().stream().anyMatch(this::hasExpired)) {
             deleteUnused(view.leads() ? ValueStore.SECRETS.list(cluster) : List.of());
         }
         reconciled = inputs;
+    }
+
+    private void updateOrigins(ClusterState cluster) throws IOException {
+        Map<String, Optional<Origin>> volumes = new HashMap<>();
+        data.requireVolumes().current().forEach(volume -> volumes.put(volume.id(), volume.origin()));
+        OriginInputs inputs = new OriginInputs(cluster.secrets(), volumes, origins.busyReleases());
+        if (!inputs.equals(updated)) {
+            origins.updateIdle(cluster);
+            updated = inputs;
+        }
     }
 
     /** @param secrets the ids of the Secrets that this host may delete */

@@ -82,6 +82,11 @@ public final class Origins implements VolumeUser {
         }
     }
 
+    /** Returns the releases that {@link #updateIdle} skips. */
+    Set<ReleaseName> busyReleases() {
+        return operations.tasks().keySet();
+    }
+
     private void assign(ReleaseState state, boolean confirmed) throws IOException {
         List<Volume> candidates = ofOtherRevisions(state.revisions());
         if (candidates.isEmpty()) {
