@@ -48,6 +48,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = OperationSteps.class)
 public final class OperationSteps implements StepAction<Task> {
     private static final Logger LOG = LoggerFactory.getLogger(OperationSteps.class);
+    private static final int MAX_ORIGIN_ATTEMPTS = 10;
 
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
@@ -88,6 +89,12 @@ public final class OperationSteps implements StepAction<Task> {
         }
         ReleaseState state = ReleaseState.read(task.release(), slice, releases);
         attempt.check();
+        boolean repeated = run.progress().attempts() > 1;
+        if (task.phase() == Phase.APPLY
+                && repeated
+                && state.deployed() > task.request().base()) {
+            return Outcome.next(task.at(Phase.RECORD)); // Helm finished just before an interruption
+        }
         if (task.equals(Task.of(task.release(), task.request()))) {
             prepareVolumes(state, attempt);
         }
@@ -95,11 +102,11 @@ public final class OperationSteps implements StepAction<Task> {
             case SNAPSHOT -> volumes.snapshot(task, attempt);
             case STOP -> stop(task, state, attempt);
             case RESTORE -> volumes.restore(task, attempt);
-            case APPLY -> apply(task, state, run.progress().attempts() > 1, attempt);
+            case APPLY -> apply(task, state, attempt);
             case REVERT -> Outcome.next(task.at(Phase.RECORD)).withFailure(revert(task, state, attempt));
             case UNINSTALL -> uninstall(task, state, attempt);
             case ERASE -> erase(task, attempt);
-            case RECORD -> recordResult(task, state, run.progress().failure());
+            case RECORD -> recordResult(run, state);
         };
     }
 
@@ -127,12 +134,8 @@ public final class OperationSteps implements StepAction<Task> {
         return Outcome.next(task.at(Phase.RESTORE));
     }
 
-    private Outcome<Task> apply(Task task, ReleaseState state, boolean repeated, StepAttempt attempt)
-            throws IOException {
-        if (repeated && state.deployed() > task.request().base()) { // Helm finished just before an interruption
-            origins.confirm(task.release());
-            return Outcome.next(task.at(Phase.RECORD));
-        }
+    private Outcome<Task> apply(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
+
         Optional<OperationData> data =
                 OperationData.read(kubernetes.api(), task.request().id());
         if (data.isEmpty()) {
@@ -143,7 +146,6 @@ public final class OperationSteps implements StepAction<Task> {
         claims.rebind(data.get().claims().keySet(), attempt);
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
-            origins.confirm(task.release());
             return Outcome.next(task.at(Phase.RECORD));
         } catch (HelmException e) {
             rethrowIfTransient(e);
@@ -266,7 +268,31 @@ public final class OperationSteps implements StepAction<Task> {
         return Outcome.next(task.at(Phase.RECORD));
     }
 
-    private Outcome<Task> recordResult(Task task, ReleaseState state, String failure) throws RefusedException {
+    /**
+     * Waits for the volumes module, which would otherwise label its next snapshots with the previous revision. Any
+     * other lasting error is left to the origin controller, so that it does not block the application's next operation.
+     */
+    private void recordOrigin(Run<Task> run) throws IOException {
+        try {
+            origins.confirm(run.state().release());
+        } catch (IOException e) {
+            volumes.requireVolumes();
+            if (run.progress().attempts() < MAX_ORIGIN_ATTEMPTS) {
+                throw e;
+            }
+            LOG.warn(
+                    "Cannot record which revision the data of {} belongs to; will retry in the background: {}",
+                    run.subject(),
+                    e.toString());
+        }
+    }
+
+    private Outcome<Task> recordResult(Run<Task> run, ReleaseState state) throws IOException {
+        Task task = run.state();
+        String failure = run.progress().failure();
+        if (failure.isEmpty() && task.request().action() != Action.UNINSTALL) {
+            recordOrigin(run);
+        }
         List<Integer> created = state.revisions().stream()
                 .map(Stored::number)
                 .filter(number -> number > task.request().base())

@@ -9,6 +9,8 @@ import org.bowline.applications.state.PrivateSecrets;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@link KeptValues} of each origin, which never change. A Secret carries them to the other control-plane nodes,
@@ -17,10 +19,16 @@ import org.bowline.kubernetes.client.api.ClusterState;
 record ValueStore(KubernetesAccess kubernetes, ValueFiles files) {
     static final PrivateSecrets SECRETS = new PrivateSecrets("values");
 
+    private static final Logger LOG = LoggerFactory.getLogger(ValueStore.class);
+
     void put(String id, KeptValues values) throws IOException {
         byte[] json = Json.bytes(values);
         SECRETS.write(kubernetes.api(), id, json);
-        files.save(id, json);
+        try {
+            files.save(id, json);
+        } catch (IOException e) { // the Secret suffices until replicate() succeeds
+            LOG.warn("Cannot store the kept values {} on this host; will retry: {}", id, e.toString());
+        }
     }
 
     Optional<KeptValues> get(String id) throws IOException {

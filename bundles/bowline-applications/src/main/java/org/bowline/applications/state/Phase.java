@@ -25,6 +25,6 @@ public enum Phase {
     UNINSTALL,
     /** Erases the volumes that the user named. It is skipped if the release could not be deleted. */
     ERASE,
-    /** Adds the result to the application's history. */
+    /** Adds the result to the application's history, and makes a new revision the origin of its volumes. */
     RECORD
 }
