@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -250,22 +251,27 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
+    /** A replaced volume is often on a dead host, which must not keep the others from being erased. */
     private Outcome<Task> erase(Task task, StepAttempt attempt) throws IOException {
+        List<String> failures = new ArrayList<>();
         for (Volume volume : volumes.requireVolumes().currentAndReplaced()) {
             if (task.request().erase().contains(volume.id())) {
                 try {
                     claims.erase(volume, task.request().actor(), attempt);
                 } catch (RefusedException e) {
-                    String failure = "The release was deleted, but the volume " + volume.claimName()
-                            + " was not erased: " + e.detail();
+                    String failure = "A volume of %s was not erased on %s: %s"
+                            .formatted(volume.claimName(), volume.hostName(), e.detail());
                     if (isTransient(e)) {
-                        throw new IOException(failure, e);
+                        throw new IOException("The release was deleted. " + failure, e);
                     }
-                    return Outcome.failed(failure);
+                    failures.add("%s. %s Then run volume:delete %s"
+                            .formatted(failure, e.reason().fix(), volume.id()));
                 }
             }
         }
-        return Outcome.next(task.at(Phase.RECORD));
+        return failures.isEmpty()
+                ? Outcome.next(task.at(Phase.RECORD))
+                : Outcome.failed("The release was deleted. " + String.join(". ", failures));
     }
 
     /**
