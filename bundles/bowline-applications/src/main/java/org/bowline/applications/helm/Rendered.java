@@ -26,15 +26,20 @@ import org.bowline.base.yaml.YamlException;
  * and may be of any kind.
  *
  * @param secrets the credentials in its Secrets, which the chart may have generated itself
+ * @param chartSecrets the Secrets that can be kept together with the values
  */
-public record Rendered(List<Resource> resources, Set<String> secrets) {
-    public static final Rendered NONE = new Rendered(List.of(), Set.of());
+public record Rendered(List<Resource> resources, Set<String> secrets, List<ChartSecret> chartSecrets) {
+    public static final Rendered NONE = new Rendered(List.of(), Set.of(), List.of());
 
     private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet", "DaemonSet");
     private static final String SIZE = "/spec/resources/requests/storage";
     private static final Pattern ORDINAL = Pattern.compile("-\\d+$");
     private static final int STRING_OVERHEAD = 100; // bytes, including its entry in a collection
     private static final int MAX_RESOURCES = 5000;
+
+    // The kept values must fit in one Secret of 1 MiB.
+    private static final int MAX_CHART_SECRETS = 16;
+    private static final int MAX_SECRET_LENGTH = 16 << 10;
 
     /**
      * One object.
@@ -67,17 +72,35 @@ public record Rendered(List<Resource> resources, Set<String> secrets) {
     public static Rendered parse(Reader yaml, String namespace, MemoryBudget budget) throws IOException {
         List<Resource> resources = new ArrayList<>();
         Set<String> secrets = new HashSet<>();
+        List<ChartSecret> kept = new ArrayList<>();
         Manifests.forEachObject(yaml, budget, object -> {
             if (resources.size() == MAX_RESOURCES) {
                 throw new YamlException(0, "more than " + MAX_RESOURCES + " objects");
             }
-            resources.add(resource(object, namespace, budget));
-            if (object.path("kind").asText().equals("Secret")) {
-                addSecrets(object.path("stringData"), UnaryOperator.identity(), secrets, budget);
-                addSecrets(object.path("data"), Rendered::decode, secrets, budget);
+            Resource resource = resource(object, namespace, budget);
+            resources.add(resource);
+            if (resource.kind().equals("Secret")) {
+                Set<String> passwords = new HashSet<>();
+                addSecrets(object.path("stringData"), UnaryOperator.identity(), passwords, budget);
+                addSecrets(object.path("data"), Rendered::decode, passwords, budget);
+                secrets.addAll(passwords);
+                if (!passwords.isEmpty() && resource.namespace().equals(namespace) && kept.size() < MAX_CHART_SECRETS) {
+                    ChartSecret secret = ChartSecret.of(object, passwords);
+                    if (secret.length() <= MAX_SECRET_LENGTH) {
+                        charge(budget, List.copyOf(secret.data().values()));
+                        kept.add(secret);
+                    }
+                }
             }
         });
-        return new Rendered(List.copyOf(resources), Set.copyOf(secrets));
+        return new Rendered(List.copyOf(resources), Set.copyOf(secrets), List.copyOf(kept));
+    }
+
+    /** Returns a copy that also has the passwords of Secrets that the chart will find. */
+    public Rendered withPasswordsOf(List<ChartSecret> restored) {
+        Set<String> all = new HashSet<>(secrets);
+        restored.forEach(secret -> all.addAll(secret.passwords()));
+        return new Rendered(resources, all, chartSecrets);
     }
 
     private static Resource resource(JsonNode object, String defaultNamespace, MemoryBudget budget) throws IOException {

@@ -26,8 +26,11 @@ public record Revision(
     /** Roughly estimates the heap that this revision occupies, from the length of its text. */
     public long heapBytes() {
         long text = Stream.of(chart, version, appVersion, description, rendered.toString())
-                .mapToLong(String::length)
-                .sum();
+                        .mapToLong(String::length)
+                        .sum()
+                + rendered.chartSecrets().stream()
+                        .mapToLong(ChartSecret::length)
+                        .sum();
         return 1024 + 3 * text + 16L * values.unmasked().toString().length(); // a tree is much larger than its JSON
     }
 

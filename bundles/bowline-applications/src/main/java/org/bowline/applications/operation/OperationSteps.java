@@ -12,6 +12,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.chart.Packages;
+import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.Releases;
@@ -145,6 +146,10 @@ public final class OperationSteps implements StepAction<Task> {
         unlock(state.revisions(), attempt);
         claims.retain(state.application().claims(), attempt);
         claims.rebind(data.get().claims().keySet(), attempt);
+        for (ChartSecret secret : data.get().restored()) {
+            attempt.check();
+            secret.restore(kubernetes.api(), task.release());
+        }
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
             return Outcome.next(task.at(Phase.RECORD));

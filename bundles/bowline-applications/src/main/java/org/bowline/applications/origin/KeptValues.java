@@ -1,7 +1,10 @@
 package org.bowline.applications.origin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.values.Values;
@@ -13,14 +16,30 @@ import org.bowline.applications.values.Values;
  * @param credentials the passwords in the revision's Secrets, which the chart's templates may have generated
  * @param claims see {@link Rendered.Resource#claims}
  */
-record KeptValues(ObjectNode values, Set<String> secrets, Set<String> credentials, Set<String> claims) {
+record KeptValues(
+        ObjectNode values,
+        Set<String> secrets,
+        Set<String> credentials,
+        Set<String> claims,
+        List<ChartSecret> chartSecrets) {
     static KeptValues of(Revision revision) {
         Values values = revision.values();
         return new KeptValues(
                 values.unmasked(),
                 values.secrets().keySet(),
                 revision.rendered().secrets(),
-                revision.rendered().claims().keySet());
+                revision.rendered().claims().keySet(),
+                revision.rendered().chartSecrets());
+    }
+
+    /** Returns the Secrets that the next revision also has, but without a password that no value provided. */
+    List<ChartSecret> regeneratedBy(Rendered next) {
+        Set<String> known = new HashSet<>(toValues().secrets().values());
+        known.addAll(next.secrets());
+        List<String> names = next.chartSecrets().stream().map(ChartSecret::name).toList();
+        return chartSecrets.stream()
+                .filter(secret -> names.contains(secret.name()) && !known.containsAll(secret.passwords()))
+                .toList();
     }
 
     boolean hasClaim(String claim) {

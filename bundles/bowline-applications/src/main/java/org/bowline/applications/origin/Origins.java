@@ -1,12 +1,14 @@
 package org.bowline.applications.origin;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered;
@@ -146,7 +148,11 @@ public final class Origins implements VolumeUser {
         if (ofVolume.isPresent() || installed || !state.application().isGone(volumes.current())) {
             return ofVolume;
         }
-        return firstWithValues(volumes.snapshots().stream()
+        return ofNewestSnapshot(release);
+    }
+
+    private Optional<Origin> ofNewestSnapshot(ReleaseName release) throws IOException {
+        return firstWithValues(data.requireVolumes().snapshots().stream()
                 .flatMap(snapshot -> snapshot.origin().map(origin -> new ClaimData(snapshot.claim(), origin)).stream())
                 .filter(one -> OriginRules.isOf(one.origin(), release)));
     }
@@ -169,6 +175,23 @@ public final class Origins implements VolumeUser {
         return kept.isPresent()
                 ? kept.get().toValues()
                 : state.values(releases, kubernetes, data.requireVolumes().current());
+    }
+
+    /** Returns the deleted Secrets with the passwords that the chart generated for the data. */
+    public List<ChartSecret> secretsToRestore(ReleaseState state, Rendered next) throws IOException {
+        ReleaseName release = state.application().release();
+        Optional<Origin> origin = inherited(state);
+        if (origin.isEmpty() && state.current().isEmpty()) { // the values are those of a failed operation
+            origin = ofNewestSnapshot(release);
+        }
+        Optional<KeptValues> kept = origin.isPresent() ? store.get(origin.get().id()) : Optional.empty();
+        List<ChartSecret> missing = new ArrayList<>();
+        for (ChartSecret secret : kept.map(values -> values.regeneratedBy(next)).orElse(List.of())) {
+            if (!secret.exists(kubernetes.api(), release)) {
+                missing.add(secret);
+            }
+        }
+        return missing;
     }
 
     /** Describes the differences between a revision and the one that wrote some data, as far as they matter. */

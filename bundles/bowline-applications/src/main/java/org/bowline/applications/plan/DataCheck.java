@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.RefusedException;
+import org.bowline.applications.helm.ChartSecret;
+import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.origin.OriginRules;
@@ -43,6 +45,18 @@ public final class DataCheck {
     /** Names the origin that {@link #values} has used, if any. */
     void describeValues(PlanBuilder plan, ReleaseState state) throws IOException {
         origins.inherited(state).ifPresent(plan::inheritValues);
+    }
+
+    /** Planning creates nothing, so it cannot show whether the chart would use the returned Secrets. */
+    List<ChartSecret> planSecrets(PlanBuilder plan, ReleaseState state, Rendered next) throws IOException {
+        List<ChartSecret> secrets = origins.secretsToRestore(state, next);
+        for (ChartSecret secret : secrets) {
+            plan.basedOn("secret " + secret.name());
+            plan.warn(
+                    "The Secret " + secret.name()
+                            + " is restored with the passwords of the earlier data. A chart that reads it with lookup may prefer them to your values. Any other chart replaces them, and may then be unable to use the data");
+        }
+        return secrets;
     }
 
     /** Refuses the plan while one of the application's volumes may be getting other data. */

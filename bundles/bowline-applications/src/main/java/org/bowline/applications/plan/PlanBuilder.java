@@ -195,7 +195,7 @@ final class PlanBuilder {
     Plan buildUninstall() {
         if (!installedClaims().isEmpty() && hasOwnPasswords()) {
             warn(
-                    "The chart's Secrets contain passwords that are not among your values. If the chart generated them, save them first, because the data may need them");
+                    "The chart's Secrets contain passwords that are not among your values. A new installation gets them back only if the chart reads its Secrets with lookup. If in doubt, save them first, because the data may need them");
         }
         Plan.Builder plan = header(from.version()).include(findings.build());
         compareObjects(plan, Rendered.NONE);

@@ -22,6 +22,7 @@ import org.bowline.applications.ApplicationSettings;
 import org.bowline.applications.chart.ChartFiles;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
+import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.Releases;
@@ -135,7 +136,9 @@ public final class Planner {
         if (!unsigned.isEmpty()) {
             reportUnsigned(plan, "The signature does not cover " + String.join(", ", unsigned));
         }
-        check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, rendered));
+        List<ChartSecret> restored = data.planSecrets(plan, state, rendered);
+        Rendered expected = rendered.withPasswordsOf(restored);
+        check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected));
         data.describeValues(plan, state);
         String snapshot = action == Action.UPGRADE ? planSnapshot(plan, state) : "";
         Target target = new Target(
@@ -151,7 +154,7 @@ public final class Planner {
                 state.application(),
                 plan.installedClaims(),
                 request(action, state, target, request.timeoutSeconds(), actor),
-                OperationData.of(values, digests, rendered.claims()));
+                OperationData.of(values, digests, rendered.claims()).withRestored(restored));
     }
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */

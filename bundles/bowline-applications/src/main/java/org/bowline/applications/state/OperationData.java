@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
+import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.values.Values;
@@ -23,6 +24,7 @@ import org.bowline.kubernetes.client.api.ClusterState;
  * @param secrets JSON pointers to the secret values
  * @param digests see {@link Helm.Input#digests}
  * @param claims see {@link Rendered.Resource#claims}
+ * @param restored the Secrets to create before Helm runs
  * @param log the last output of the containers that made the operation fail
  */
 public record OperationData(
@@ -30,11 +32,12 @@ public record OperationData(
         Set<String> secrets,
         Map<String, Digest> digests,
         Map<String, String> claims,
+        List<ChartSecret> restored,
         List<String> log) {
     private static final PrivateSecrets SECRETS = new PrivateSecrets("operation");
 
     public static OperationData of(Values values, Map<String, Digest> digests, Map<String, String> claims) {
-        return new OperationData(values.unmasked(), values.secrets().keySet(), digests, claims, List.of());
+        return new OperationData(values.unmasked(), values.secrets().keySet(), digests, claims, List.of(), List.of());
     }
 
     public Values toValues() {
@@ -42,7 +45,11 @@ public record OperationData(
     }
 
     public OperationData withLog(List<String> lines) {
-        return new OperationData(values, secrets, digests, claims, lines);
+        return new OperationData(values, secrets, digests, claims, restored, lines);
+    }
+
+    public OperationData withRestored(List<ChartSecret> next) {
+        return new OperationData(values, secrets, digests, claims, next, log);
     }
 
     public static Optional<OperationData> read(KubernetesClient api, String operation) throws IOException {
