@@ -5,6 +5,7 @@ import static org.bowline.cluster.Fleet.refused;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,11 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
     @Override
     public Plan planLoss(HostId node) {
         return Plan.titled("").warning("stays").build();
+    }
+
+    @Override
+    public Plan planRestore(Instant takenAt) {
+        return Plan.titled("").build();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.bowline.api.cluster;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
@@ -41,4 +42,10 @@ public interface ClusterStorage {
 
     /** Describes what the deletion of the cluster means for the data. Must work while the cluster is down. */
     Plan planDeletion() throws IOException;
+
+    /**
+     * Describes what it means for the data if the cluster's objects return to an earlier time. Must work without a
+     * quorum.
+     */
+    Plan planRestore(Instant takenAt);
 }

@@ -1,7 +1,9 @@
 package org.bowline.driver.kubernetes;
 
 import java.io.IOException;
-import java.util.List;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots;
 import org.bowline.driver.kubernetes.recovery.Seed;
 import org.osgi.service.component.annotations.Activate;
@@ -21,9 +23,8 @@ public final class LocalSeed implements Seed {
     @Override
     public Seed.State state() throws IOException {
         ActiveNode self = driver.controlPlane();
-        List<String> snapshots = self.node().snapshots().list().stream()
-                .map(EtcdSnapshots.EtcdSnapshot::name)
-                .toList();
+        Map<String, Instant> snapshots = self.node().snapshots().list().stream()
+                .collect(Collectors.toMap(EtcdSnapshots.EtcdSnapshot::name, EtcdSnapshots.EtcdSnapshot::takenAt));
         return new Seed.State(self.hosts(), self.node().hasEtcdData(), snapshots);
     }
 

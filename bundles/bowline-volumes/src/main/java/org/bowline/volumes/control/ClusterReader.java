@@ -30,6 +30,7 @@ import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.VolumeOrigins;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -86,6 +87,10 @@ public final class ClusterReader {
     /** Returns whether the group has a Kubernetes cluster. Works on any host. */
     public boolean hasCluster() {
         return kubernetes.clusterId().isPresent();
+    }
+
+    VolumeOrigins origins() {
+        return catalog.origins();
     }
 
     /**

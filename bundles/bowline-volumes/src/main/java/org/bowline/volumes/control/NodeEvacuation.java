@@ -1,6 +1,7 @@
 package org.bowline.volumes.control;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,11 @@ public final class NodeEvacuation implements ClusterStorage {
     @Override
     public Plan planDeletion() throws IOException {
         return new DepartureRules(reader.withoutCluster()).deletion();
+    }
+
+    @Override
+    public Plan planRestore(Instant takenAt) {
+        return OriginCheck.newerThan(takenAt, reader.recorded(), reader.origins()::of);
     }
 
     /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */

@@ -1,8 +1,10 @@
 package org.bowline.volumes.control;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Plan;
 import org.bowline.volumes.api.Origin;
@@ -15,6 +17,24 @@ import org.bowline.volumes.state.SnapshotRefusals;
 
 /** Compares the snapshots of a restore with the applications that would run on them. Calls block on the API server. */
 record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
+    /** Names the applications whose current data belongs to a revision that an etcd snapshot lacks. */
+    static Plan newerThan(Instant takenAt, VolumeIndex volumes, Function<String, Optional<Origin>> origins) {
+        List<Origin> newer = volumes.all().stream()
+                .filter(VolumeIndex.Volume::isCurrent)
+                .flatMap(volume -> origins.apply(volume.source().volume()).stream())
+                .filter(origin -> !origin.created().isBefore(takenAt))
+                .distinct()
+                .toList();
+        Plan.Builder plan = Plan.titled("Applications");
+        for (Origin origin : newer) {
+            plan.basedOn(origin.id());
+            plan.warning(
+                    "%s/%s was deployed after the snapshot. If the snapshot has an earlier revision, that starts on the newer data and may damage it. If you can, run volume:snapshot %s first. Afterwards, deploy %s again"
+                            .formatted(origin.namespace(), origin.describe(), origin.namespace(), origin.version()));
+        }
+        return plan.build();
+    }
+
     /** Adds the origins and their differences to a job's plan. */
     Plan describe(Job job, Plan base) throws IOException {
         Plan.Builder plan = Plan.titled(base.title()).phrase(base.phrase()).include(base);

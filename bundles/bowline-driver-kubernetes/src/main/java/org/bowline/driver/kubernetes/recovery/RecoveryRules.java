@@ -1,11 +1,14 @@
 package org.bowline.driver.kubernetes.recovery;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.plan.Plan;
@@ -14,6 +17,7 @@ import org.bowline.base.operation.Run;
 import org.bowline.base.operation.Step;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a recovery is allowed, what it changes, and how long its steps may take. */
 final class RecoveryRules implements OperationType<RecoveryJob> {
@@ -39,7 +43,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 hosts.spec().assignment().cluster(), snapshot, group.generation(), previousEpoch, bootId, first);
     }
 
-    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning) {
+    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning, List<ClusterStorage> storages) {
         NodeSpec spec = seed.hosts().spec();
         String name = seed.hosts().hostName(spec.self());
         Plan.Builder plan = Plan.titled(titleOf(job))
@@ -65,6 +69,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                             "Applications return to the versions and values of the snapshot, but keep their current data")
                     .stays("Each claim keeps its current volume, even if it was moved or restored after the snapshot")
                     .stays("The volumes of claims that were created after the snapshot are kept as unused");
+            describeData(plan, seed.snapshots().get(job.snapshot()), storages);
         }
         if (spec.controlPlane().size() > 1) {
             plan.change(
@@ -80,6 +85,17 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         return plan.build();
     }
 
+    private static void describeData(Plan.Builder plan, @Nullable Instant takenAt, List<ClusterStorage> storages) {
+        Optional<ClusterStorage> storage = storages.stream()
+                .filter(one -> one.driver().equals("kubernetes"))
+                .findFirst();
+        if (storage.isEmpty()) {
+            plan.warning("The volumes module is not running, so the applications with newer data are not listed");
+        } else if (takenAt != null) {
+            plan.include(storage.get().planRestore(takenAt));
+        }
+    }
+
     private static Optional<Reason> refusal(String snapshot, Seed.State seed, String name) {
         ClusterHosts hosts = seed.hosts();
         if (snapshot.isEmpty()) {
@@ -92,7 +108,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                                 REFUSED,
                                 "etcd is not known to have lost its quorum. If this node has just started, try again in a minute"));
             }
-        } else if (!seed.snapshots().contains(snapshot)) {
+        } else if (!seed.snapshots().containsKey(snapshot)) {
             return Optional.of(new Reason(Refusal.NOT_FOUND, name + " has no snapshot named " + snapshot));
         }
         for (Peer node : hosts.spec().controlPlane()) {
@@ -123,7 +139,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             boolean hasQuorum = seed.hosts().reports().of(spec.self()).etcd().hasQuorum();
             return hasQuorum ? Optional.of("etcd has a quorum again") : Optional.empty();
         }
-        boolean exists = seed.snapshots().contains(job.snapshot());
+        boolean exists = seed.snapshots().containsKey(job.snapshot());
         return exists ? Optional.empty() : Optional.of("The snapshot " + job.snapshot() + " no longer exists");
     }
 

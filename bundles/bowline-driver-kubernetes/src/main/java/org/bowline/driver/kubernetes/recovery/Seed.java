@@ -1,7 +1,8 @@
 package org.bowline.driver.kubernetes.recovery;
 
 import java.io.IOException;
-import java.util.List;
+import java.time.Instant;
+import java.util.Map;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 
 /**
@@ -9,8 +10,8 @@ import org.bowline.driver.kubernetes.model.ClusterHosts;
  * {@link org.bowline.api.RefusedException} unless this host is running a control-plane node.
  */
 public interface Seed {
-    /** @param snapshots the names of the etcd snapshots on this node */
-    record State(ClusterHosts hosts, boolean hasEtcdData, List<String> snapshots) {}
+    /** @param snapshots when each etcd snapshot on this node was taken, by name */
+    record State(ClusterHosts hosts, boolean hasEtcdData, Map<String, Instant> snapshots) {}
 
     State state() throws IOException;
 

@@ -11,8 +11,10 @@ import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,6 +23,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.Pairing;
@@ -60,7 +63,7 @@ class RecoveriesTest {
     private Recoveries recoveries;
 
     private final class TestSeed implements Seed {
-        final List<String> snapshots = new ArrayList<>(List.of(SNAPSHOT));
+        final Map<String, Instant> snapshots = new HashMap<>(Map.of(SNAPSHOT, Instant.EPOCH));
         boolean hasData = true;
         volatile boolean rebuilds = true;
 
@@ -155,6 +158,19 @@ class RecoveriesTest {
         cluster.lost.remove(THIRD);
         assertThat(recoveries.plan(SNAPSHOT).refused().orElseThrow().detail()).contains("host-d");
         assertRefused("recovery-refused", "plant", Approval.ANY);
+    }
+
+    @Test
+    void aRestoreDescribesTheDataThatIsNewerThanItsSnapshot() throws IOException {
+        assertThat(recoveries.plan(SNAPSHOT).warnings().toString()).contains("volumes module is not running");
+
+        recoveries.storages = List.of(TestServices.proxy(
+                ClusterStorage.class,
+                (self, method, arguments) -> method.getName().equals("driver")
+                        ? "kubernetes"
+                        : Plan.titled("").warning("newer than " + arguments[0]).build()));
+
+        assertThat(recoveries.plan(SNAPSHOT).warnings()).contains("newer than " + Instant.EPOCH);
     }
 
     @Test
