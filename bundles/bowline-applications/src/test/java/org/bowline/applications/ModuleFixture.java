@@ -95,7 +95,7 @@ public abstract class ModuleFixture {
     protected Troubleshooter troubleshooter;
     protected KubernetesClient api;
     protected ReleaseName shop;
-    TestHost host;
+    protected TestHost host;
     Path kubeconfig;
     protected MemoryGroup group;
     MemoryAudit audit;
@@ -252,7 +252,7 @@ public abstract class ModuleFixture {
     }
 
     /** Runs the started operation to its end, and returns its failure, which is empty if it succeeded. */
-    String finish(StepAction<Task> action) throws IOException {
+    protected String finish(StepAction<Task> action) throws IOException {
         runUntil(action, () -> lastRun().finished());
         return lastRun().progress().failure();
     }

@@ -302,7 +302,8 @@ class OperationsApiIT extends ModuleFixture {
 
     @Test
     void erasingWaitsForTheAgentButNotForAnUnreachableHost() throws IOException {
-        provision("rows", "rows");
+        var unreachable = provision("rows", "rows");
+        provision("rows", "replaced");
         slice.replaceIdle(slice.get(shop), slice.get(shop).withClaims(Set.of(shop.namespace() + "/rows")));
         eraseRefusals.add(new Reason(Refusal.STARTING, "No API server"));
         eraseRefusals.add(
@@ -310,8 +311,9 @@ class OperationsApiIT extends ModuleFixture {
 
         start(uninstall("rows"));
 
-        assertThat(finish(steps)).contains("rows was not erased", "b is unreachable");
-        assertThat(volumes).hasSize(1);
+        assertThat(finish(steps))
+                .contains("rows was not erased", "b is unreachable", "volume:delete " + unreachable.id());
+        assertThat(volumes).containsExactly(unreachable);
     }
 
     @Test

@@ -82,6 +82,16 @@ public final class TestContent implements Images {
               {{- end }}
             spec: {ports: [{port: 99999}]}
             {{- end }}
+            {{- if eq .Values.mode "generating" }}
+            {{- $existing := lookup "v1" "Secret" .Release.Namespace "db" }}
+            ---
+            apiVersion: v1
+            kind: Secret
+            metadata: {name: db}
+            data:
+              password: {{ dig "data" "password" (randAlphaNum 12 | b64enc) $existing | quote }}
+            stringData: {user: shop}
+            {{- end }}
             {{- if eq .Values.mode "custom" }}
             ---
             apiVersion: example.com/v1

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,10 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ReleaseState;
+import org.bowline.base.process.FileTree;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.testkit.TestHost;
+import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes;
@@ -22,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class OriginsApiIT extends ModuleFixture {
@@ -174,24 +181,115 @@ class OriginsApiIT extends ModuleFixture {
     }
 
     @Test
-    void theLastLeaderOfADeletedClusterKeepsTheNeededValuesWhenItIsDemoted() throws IOException {
+    void theRaftLeaderDeletesItsValuesIfTheClusterIsDeletedOnAnotherNode() throws IOException {
         storeRevision(1, "deployed", ROWS);
         origins.confirm(shop);
         try (OriginController controller = controller()) {
             controller.round();
             clusterId = "";
             controller.round();
-            group.setDesiredVoters(Set.of(Fixtures.HOST));
-            assertThat(group.view().voter()).isFalse();
-            controller.round();
             assertThat(files.ids()).containsExactly(origin().id());
 
-            volumes.clear();
-            controller.round();
-            now = Duration.ofDays(1);
+            group.setDesiredVoters(Set.of(Fixtures.HOST));
             controller.round();
             assertThat(files.ids()).isEmpty();
         }
+    }
+
+    @Test
+    void aChartFindsThePasswordThatItGeneratedForKeptData() throws IOException {
+        var secret = api.secrets().inNamespace(shop.namespace()).withName("db");
+        complete(install("{claims: [rows], mode: generating}"));
+        String password = secret.require().getData().get("password");
+        complete(uninstall());
+        assertThat(secret.get()).isNull();
+        loseSecret(origin());
+        clusterId = "next";
+
+        assertThat(install("").plan().warnings()).singleElement().asString().contains("Secret db", "lookup");
+        assertThat(secret.get()).as("after planning").isNull();
+        complete(install(""));
+
+        assertThat(secret.require().getData()).containsEntry("password", password);
+    }
+
+    @Test
+    void aGoodUpgradeWaitsForTheVolumesModuleAndToleratesAFailingDisk() throws IOException {
+        complete(install("claims: [rows]"));
+        Path directory = host.data().resolve(files.directory());
+        Volumes service = data.requireVolumes();
+        start(upgrade(""));
+        FileTree.delete(directory);
+        Files.createFile(directory);
+        AtomicInteger attempts = new AtomicInteger();
+
+        String failure = finish((run, attempt) -> {
+            if (attempts.incrementAndGet() == 2) {
+                data.unbindVolumes(service);
+            } else if (attempts.get() == 15) {
+                data.bindVolumes(service);
+            }
+            return steps.perform(run, attempt);
+        });
+
+        assertThat(failure).isEmpty();
+        assertThat(applied()).containsEntry("version", "2.0.0");
+        assertThat(origin().version()).isEqualTo("2.0.0");
+    }
+
+    @Test
+    void anUnrelatedCommitReadsNoRelease() throws IOException {
+        storeRevision(1, "deployed", "{unreadable, so never cached");
+        AtomicInteger reads = new AtomicInteger();
+        Releases counting = new Releases(TestServices.proxy(KubernetesAccess.class, (proxy, method, arguments) -> {
+            reads.incrementAndGet();
+            return method.invoke(kubernetes, arguments);
+        }));
+        origins = new Origins(kubernetes, slice, operations, counting, data, files);
+        try (OriginController controller = controller()) {
+            controller.round();
+            reads.set(0);
+            slice.replaceIdle(slice.get(shop), slice.get(shop).withClaims(Set.of("other/first")));
+            controller.round();
+            assertThat(reads).hasValue(0);
+
+            provision("more", "more");
+            slice.replaceIdle(slice.get(shop), slice.get(shop).withClaims(Set.of("other/second")));
+            controller.round();
+            assertThat(reads).hasPositiveValue();
+        }
+    }
+
+    @Test
+    void aRestoredSiteGetsItsValuesFromTheBackupAlthoughItsSnapshotsAreListedLate(@TempDir Path machine)
+            throws IOException {
+        storeRevision(1, "deployed", ROWS);
+        origins.confirm(shop);
+        Origin first = origin();
+        TestHost fresh = TestHost.linkable("new", machine);
+        Path restored = Files.createDirectories(fresh.data().resolve(files.directory()));
+        for (Path file : FileTree.children(host.data().resolve(files.directory()))) {
+            if (files.includes(file.getFileName().toString())) {
+                Files.copy(file, restored.resolve(file.getFileName()));
+            }
+        }
+        files = new ValueFiles(fresh);
+        origins = new Origins(kubernetes, slice, operations, new Releases(kubernetes), data, files);
+        volumes.clear();
+        loseSecret(first);
+
+        try (OriginController controller = controller()) {
+            clusterId = "";
+            controller.round();
+            saved.add(new Volumes.SavedData(claim, "backup", Optional.of(first)));
+            clusterId = "cluster";
+            now = Duration.ofDays(1);
+            controller.round();
+        }
+
+        assertThat(ValueStore.SECRETS.read(api, first.id())).isPresent();
+        assertThat(origins.values(new ReleaseState(slice.get(shop), List.of())).secrets())
+                .containsValue("hunter22");
     }
 
     @Test
