@@ -198,6 +198,10 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       {scope === 'site' && (
         <Field label="Virtual IP" hint="Leave it empty to keep the old one." value={virtualIp} onInput={setVirtualIp} />
       )}
+      <p>
+        This preview reads only the first MiB of the file. The rest is checked after you confirm, but before anything
+        changes.
+      </p>
     </PlanConfirm>
   );
 }
