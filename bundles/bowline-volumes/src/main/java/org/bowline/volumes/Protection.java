@@ -80,7 +80,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
 
     private Optional<Verdict> unavailability() {
         if (awaitsBackup()) {
-            return unavailable("is unavailable", "Wait until the volume has been restored from the site backup.");
+            return unavailable("is unavailable", howToGetBackup());
         }
         String claim = volume.source().claim();
         return switch (volume.fault()) {
@@ -239,6 +239,17 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         return cluster.copies().isFull(host)
                 && !cluster.copies().problem(host).isEmpty()
                 && cluster.snapshots().assignedTo(host).stream().anyMatch(Snapshot::isRecovered);
+    }
+
+    private String howToGetBackup() {
+        Snapshot imported = cluster.snapshots().newest(volume.source()).orElseThrow();
+        if (cluster.copies().isAvailable(imported) || !cluster.copies().isSettled(imported)) {
+            return "Wait until the volume has been restored from the site backup.";
+        }
+        return "No reachable host has an intact copy from the site backup. Bring back any host that is offline."
+                + " Otherwise, restore the site again from a file that passes bowline backup verify,"
+                + " or start without this data with volume:reset "
+                + volume.source().claim() + ".";
     }
 
     private String howToReplaceFiles() {

@@ -233,4 +233,14 @@ class ProtectionTest {
 
         assertThat(status(0, "").note()).contains("edge-a");
     }
+
+    @Test
+    void aDamagedCopyFromTheSiteBackupIsNotWaitedFor() {
+        cluster.add(BACKUP, 1, B);
+        assertThat(problem().fix()).startsWith("Wait");
+
+        cluster.failing.add(B);
+
+        assertThat(problem().fix()).contains("bowline backup verify", "volume:reset shop/data");
+    }
 }
