@@ -16,6 +16,7 @@ public final class OfferRules {
     static final int MAX_RECOVERED = 1000; // for each host, because they never expire
 
     private static final String PREFIX = "recovered-"; // no other snapshot's name starts with this
+    private static final String RESERVED = PREFIX + "pvc-"; // see SnapshotIndex.nameForUnrecorded
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,253}");
     private static final Pattern CLAIM = Pattern.compile("[a-z0-9-]{1,63}/[a-z0-9.-]{1,253}");
 
@@ -69,7 +70,8 @@ public final class OfferRules {
 
     /** This name is the same for all snapshots that were taken together. */
     private static String preferredName(Snapshot offered) {
-        return offered.name().startsWith(PREFIX) ? offered.name() : PREFIX + offered.name();
+        String name = offered.name().startsWith(PREFIX) ? offered.name() : PREFIX + offered.name();
+        return name.startsWith(RESERVED) ? PREFIX + "copy-" + name.substring(PREFIX.length()) : name;
     }
 
     private static String alternativePrefix(Snapshot offered) {

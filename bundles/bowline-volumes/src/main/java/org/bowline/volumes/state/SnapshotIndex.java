@@ -108,15 +108,19 @@ public final class SnapshotIndex {
                 .findFirst();
     }
 
-    /** Returns the name of the one snapshot that is taken of a volume that only its host knows. */
+    /**
+     * Returns the name of the one snapshot that is taken of a volume that only its host knows. It includes the host,
+     * because another one can report the same id.
+     */
     public static String nameForUnrecorded(Source volume) {
-        return "recovered-" + volume.volume();
+        return "recovered-" + volume.volume() + "-" + volume.host().value().substring(0, 12);
     }
 
     public Optional<Snapshot> ofUnrecorded(Source volume) {
         String name = nameForUnrecorded(volume);
         return ofClaim(volume.claim()).stream()
-                .filter(snapshot -> snapshot.name().equals(name))
+                .filter(snapshot ->
+                        snapshot.name().equals(name) && snapshot.source().equals(volume))
                 .findFirst();
     }
 

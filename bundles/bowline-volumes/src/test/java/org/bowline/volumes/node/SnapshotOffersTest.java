@@ -280,4 +280,17 @@ class SnapshotOffersTest {
         assertThat(a.catalog.copies().of(a.catalog.index().all().get(0))).isEmpty();
         assertThat(a.catalog.copies().problem(c.id)).isEmpty();
     }
+
+    @Test
+    void anOfferCannotPoseAsTheSnapshotOfAnUnrecordedVolume() throws IOException {
+        Source volume = new Source("shop/data", "pvc-1", a.id);
+        String name = SnapshotIndex.nameForUnrecorded(volume);
+        byte[] root = {1};
+
+        assertThat(offer(name, volume.claim(), root, root)).isTrue();
+
+        assertThat(a.catalog.index().ofUnrecorded(volume)).isEmpty();
+        assertThat(SnapshotIndex.nameForUnrecorded(new Source("shop/data", "pvc-1", c.id)))
+                .isNotEqualTo(name);
+    }
 }
