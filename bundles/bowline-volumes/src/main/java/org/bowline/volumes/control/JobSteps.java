@@ -258,9 +258,17 @@ public final class JobSteps implements StepAction<Job> {
     private Outcome<Job> revert(Run<Job> run, StepAttempt attempt) throws IOException {
         // The new volumes are never used, and the old ones are about to change again.
         Set<String> obsolete = Set.of(run.id(), lastSnapshot(run));
-        catalog.edit(edit -> catalog.index()
-                .find(snapshot -> obsolete.contains(snapshot.name()))
-                .forEach(edit::remove));
+        // After a takeover, the lost part of the log may have switched, which makes these the newest copies.
+        boolean keep = jobs.precedesTakeover(run.state());
+        catalog.edit(edit -> {
+            for (Snapshot snapshot : catalog.index().find(one -> obsolete.contains(one.name()))) {
+                if (!keep) {
+                    edit.remove(snapshot);
+                } else if (snapshot.trigger() == Trigger.RELEASED) {
+                    edit.setTrigger(snapshot, Trigger.SCHEDULED);
+                }
+            }
+        });
         List<Job.Item> existing =
                 run.state().items().stream().filter(item -> item.from() != null).toList();
         Set<String> failures = bind(run, existing, attempt);

@@ -24,6 +24,7 @@ import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.ClaimRecord;
 import org.bowline.volumes.state.Job;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.bowline.volumes.state.StoredVolume.Stage;
@@ -171,6 +172,7 @@ class ClaimControllerApiIT extends VolumeScenario {
     void aTakeoverRevertsAMoveThatHasNotSwitched() throws IOException {
         start(Job.Type.MOVE, "c");
         advanceTo(Job.Phase.FINALISING);
+        a.steps.perform(lastJob(), () -> {}); // the switch may be in the lost part of the log
         long before = a.records.nextGeneration(null);
 
         a.agent.takeOver();
@@ -178,6 +180,9 @@ class ClaimControllerApiIT extends VolumeScenario {
         assertThat(finish()).contains("takeover");
         assertThat(awaitBound()).isEqualTo(original.volume());
         assertThat(a.records.nextGeneration(null)).isGreaterThan(before + 1000);
+        assertThat(a.catalog.index().all())
+                .extracting(Snapshot::trigger)
+                .containsExactly(Snapshot.Trigger.TRANSFER, Snapshot.Trigger.SCHEDULED);
     }
 
     @Test
