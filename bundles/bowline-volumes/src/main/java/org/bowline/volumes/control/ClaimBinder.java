@@ -49,17 +49,20 @@ public final class ClaimBinder {
     private final ClaimRecords records;
     private final VolumeHosts hosts;
     private final Jobs jobs;
+    private final ClusterReader reader;
 
     @Activate
     public ClaimBinder(
             @Reference KubernetesAccess kubernetes,
             @Reference ClaimRecords records,
             @Reference VolumeHosts hosts,
-            @Reference Jobs jobs) {
+            @Reference Jobs jobs,
+            @Reference ClusterReader reader) {
         this.kubernetes = kubernetes;
         this.records = records;
         this.hosts = hosts;
         this.jobs = jobs;
+        this.reader = reader;
     }
 
     /** A claim, its record and its PersistentVolumes, as read from the API server. */
@@ -115,7 +118,8 @@ public final class ClaimBinder {
         String name = PersistentVolumes.name(claim);
         String selected = claim.getMetadata().getAnnotations().get(PersistentVolumes.SELECTED_NODE);
         HostId host = selectedHost(claim, kubernetes.nodes()).orElse(null);
-        if (host == null) {
+        // A pod whose other volumes have not moved yet needs its ephemeral ones on the leaving node.
+        if (host == null || (reader.leaving().contains(host) && !PersistentVolumes.isEphemeral(claim))) {
             claim.getMetadata().getAnnotations().remove(PersistentVolumes.SELECTED_NODE); // the scheduler chooses again
             ApiCalls.run(kubernetes.api().resource(claim)::update);
         } else if (PersistentVolumes.isEphemeral(claim)) {
@@ -129,6 +133,9 @@ public final class ClaimBinder {
             Source volume =
                     new Source(name, "pvc-" + UUID.nameUUIDFromBytes(attempt.getBytes(StandardCharsets.UTF_8)), host);
             hosts.create(volume, false);
+            if (reader.leaving().contains(host)) { // its evacuation may have ended during that call
+                throw new IOException(selected + " is being removed from the cluster");
+            }
             records.replace(
                     previous,
                     ClaimRecord.after(previous, volume, generation, PersistentVolumes.request(claim), Instant.now()));

@@ -169,16 +169,20 @@ public final class ClusterReader {
         return with(volumes, kubernetes.nodes());
     }
 
-    private ClusterVolumes with(VolumeIndex volumes, List<KubernetesAccess.Node> nodes) throws RefusedException {
-        Set<HostId> leaving = clusters.get(Cluster.KEY).stream()
+    /** Returns the nodes that are being removed. */
+    Set<HostId> leaving() {
+        return clusters.get(Cluster.KEY).stream()
                 .flatMap(cluster -> cluster.value().nodes().stream())
                 .filter(node -> node.stage() == Cluster.Stage.LEAVING)
                 .map(Cluster.Node::host)
                 .collect(Collectors.toSet());
+    }
+
+    private ClusterVolumes with(VolumeIndex volumes, List<KubernetesAccess.Node> nodes) throws RefusedException {
         Map<HostId, String> names = group.view().members().stream()
                 .collect(Collectors.toMap(Member::id, member -> member.facts().name()));
         return new ClusterVolumes(
-                nodes, leaving, names, volumes, catalog.index(), catalog.copies(), Policy.read(settings));
+                nodes, leaving(), names, volumes, catalog.index(), catalog.copies(), Policy.read(settings));
     }
 
     /** Registers a listener, which must not block. It is also called when nothing relevant has changed. */

@@ -67,9 +67,18 @@ record CopyPlacement(ClusterVolumes cluster, Set<HostId> evict) {
             hosts.addAll(additionalHolders(snapshot));
         }
         if (complete.stream().anyMatch(cluster::isStaying)) {
-            hosts.removeIf(this::hasLeft);
+            boolean redundant = isProtectedByNodes(snapshot);
+            hosts.removeIf(
+                    host -> hasLeft(host) && (redundant || !cluster.names().containsKey(host)));
         }
         return hosts;
+    }
+
+    /** Until then, the hosts outside the cluster have the only copies that survive the loss of the volume's host. */
+    private boolean isProtectedByNodes(Snapshot snapshot) {
+        return cluster.policy().copies() == 0
+                || (cluster.nodes().size() > 1
+                        && cluster.copies().elsewhere(snapshot).stream().anyMatch(cluster::isStaying));
     }
 
     private List<HostId> additionalHolders(Snapshot snapshot) {

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs this node's jobs. On the first ready node, it also carries out the {@link Schedule} and the
  * {@link CopyPlacement}. Those rules are evaluated only when their input has changed or something is due. After the
- * deletion of the cluster, the leader only takes the last snapshots.
+ * deletion of the cluster, the leader only takes the last snapshots and applies the retention.
  *
  * <p>Owns the thread {@code bowline-snapshots}, an {@link OperationRunner} and the {@link ScheduledSnapshots}.
  */
@@ -173,10 +173,10 @@ public final class SnapshotController {
     /** Does what is due, and returns the time until more is. */
     private Duration reconcile(ClusterVolumes cluster, Instant now) {
         Schedule schedule = new Schedule(cluster, now);
-        if (cluster.nodes().isEmpty()) {
-            return scheduled.startDue(schedule);
-        }
         try {
+            if (cluster.nodes().isEmpty()) {
+                return ReconcileLoop.min(scheduled.startDue(schedule), placeCopies(cluster));
+            }
             demoteLastSnapshots(cluster);
             Duration nextRestore = startRestores(schedule);
             Duration nextSnapshot = scheduled.startDue(schedule);

@@ -262,4 +262,17 @@ class CopyPlacementTest {
 
         assertThat(place().get(evicted)).containsOnly(A, B);
     }
+
+    @Test
+    void hostsOutsideTheClusterKeepTheirCopiesUntilASecondNodeHasOne() {
+        Snapshot last = cluster.add(RELEASED, 1, A, B, C);
+        cluster.nodes.retainAll(List.of(A));
+        assertThat(place().get(last)).containsOnly(A, B, C);
+
+        cluster.nodes.add(D);
+        assertThat(place().get(last)).containsOnly(A, B, C, D);
+
+        cluster.nodes.add(B);
+        assertThat(place().get(last)).containsOnly(A, B, D);
+    }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Reason;
@@ -89,5 +90,32 @@ class DepartureApiIT extends VolumeScenario {
         Snapshot last = a.catalog.index().newest(original).orElseThrow();
         assertThat(last.contents().bytes()).isEqualTo(Files.size(rows(original)));
         await().until(() -> a.catalog.copies().of(last).size() == 3);
+    }
+
+    @Test
+    void aClaimForALeavingNodeGoesBackToTheScheduler() throws IOException {
+        site.setLeaving(Set.of(c.id));
+        var claim = api.resource(Fixtures.pending(namespace + "/log", "c"));
+        claim.create();
+
+        a.binder.bind(a.binder.read(namespace + "/log").orElseThrow());
+
+        assertThat(claim.require().getMetadata().getAnnotations()).doesNotContainKey(PersistentVolumes.SELECTED_NODE);
+        assertThat(a.records.all()).hasSize(1);
+    }
+
+    @Test
+    void snapshotsExpireWithoutACluster() throws IOException {
+        Snapshot manual = snapshot("manual");
+        a.agent.group.commit(Commit.of(
+                USER, a.agent.group.slice(Cluster.SLICE, Cluster.class).remove(Cluster.KEY)));
+        for (int i = 0; i < 10; i++) {
+            a.snapshotter.record(Map.of(original, manual.contents()), "backup-" + i, Snapshot.Trigger.RELEASED);
+        }
+
+        a.startController();
+
+        await().until(() -> a.catalog.index().all().size() == 5);
+        assertThat(a.catalog.index().all()).allMatch(one -> one.holders().size() == 3);
     }
 }

@@ -112,9 +112,9 @@ abstract class VolumeScenario {
             resources.push(hosts::close);
             agent.peers.host(hosts);
             resources.push(new InventoryCollector(agent.group, agent.presence, hosts, inventories)::close);
-            binder = new ClaimBinder(kubernetes, records, hosts, jobs);
             eraser = new VolumeEraser(kubernetes, agent.group, records, inventories, jobs, hosts, catalog, audit);
             reader = new ClusterReader(kubernetes, agent.group, site.settings, catalog, records, inventories);
+            binder = new ClaimBinder(kubernetes, records, hosts, jobs, reader);
             snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
             replacements = new Replacements(kubernetes, reader, jobs, tasks);
             steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);
