@@ -13,6 +13,7 @@ import org.bowline.api.cluster.Clusters;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.Presence;
@@ -121,11 +122,14 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
     }
 
     private Outcome<RestoreState> awaitImport(RestoreState state, StepAttempt attempt) throws IOException {
+        Path confirmation = data.resolve(BackupPart.SITE_LOST);
+        Files.writeString(confirmation, group.view().id()); // written again after a restart
         for (String name : state.directories()) {
             Path directory = data.resolve(name);
             attempt.await(() ->
                     Files.notExists(directory) || FileTree.children(directory).isEmpty());
         }
+        Files.deleteIfExists(confirmation);
         return Outcome.finished(state);
     }
 

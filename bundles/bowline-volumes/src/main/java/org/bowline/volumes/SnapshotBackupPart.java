@@ -7,13 +7,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
@@ -22,6 +27,7 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.volumes.control.BackupSelection;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.Snapshotter;
@@ -33,6 +39,8 @@ import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.bowline.volumes.tree.ChunkFiles;
+import org.bowline.volumes.tree.MalformedTreeException;
+import org.bowline.volumes.tree.StreamedTrees;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -48,10 +56,14 @@ import org.slf4j.LoggerFactory;
  * <p>Owns the thread {@code bowline-snapshots-import}.
  */
 @Component(immediate = true)
-public final class SnapshotBackupPart implements BackupPart {
+public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotBackupPart.class);
     private static final String INDEX = ChunkFiles.INDEX;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
+    private static final int IMPORT_BATCH = 100; // snapshots in one log entry
+
+    /** @param checked the snapshots that were found to be well formed */
+    private record Prepared(BackupSelection selection, List<Snapshot> checked) {}
 
     private final Group group;
     private final SnapshotCatalog catalog;
@@ -61,7 +73,8 @@ public final class SnapshotBackupPart implements BackupPart {
     private final Replicator replicator;
     private final Snapshotter snapshotter;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-import", this::round);
-    private volatile @Nullable BackupSelection prepared;
+    private volatile @Nullable Prepared prepared;
+    private volatile List<Finding> problems = List.of();
 
     @Reference
     private volatile List<Operations> operations = List.of();
@@ -110,28 +123,76 @@ public final class SnapshotBackupPart implements BackupPart {
     public void prepareBackup() throws IOException {
         BackupSelection selection = new BackupSelection(reader, jobs, catalog);
         selection.takeSnapshots(snapshotter);
-        fetch(selection);
-        prepared = selection;
+        List<Snapshot> snapshots = select(selection);
+        for (Snapshot snapshot : snapshots) {
+            fetchAndCheck(snapshot);
+        }
+        prepared = new Prepared(selection, snapshots);
     }
 
     @Override
     public List<String> prepareIncompleteBackup() throws IOException {
         BackupSelection selection = new BackupSelection(reader, jobs, catalog);
-        List<String> gaps = selection.takeAvailableSnapshots(snapshotter);
-        fetch(selection);
-        prepared = selection;
-        return gaps;
+        selection.takeAvailableSnapshots(snapshotter);
+        List<Snapshot> checked = new ArrayList<>();
+        Deque<Snapshot> pending = new ArrayDeque<>(select(selection));
+        while (!pending.isEmpty()) {
+            Snapshot snapshot = pending.pop();
+            try {
+                fetchAndCheck(snapshot);
+                checked.add(snapshot);
+            } catch (IOException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                selection.reject(snapshot, SnapshotRefusals.detail(e)).ifPresent(pending::add);
+            }
+        }
+        prepared = new Prepared(selection, checked);
+        return selection.gaps();
     }
 
-    /** Copies the selected snapshots to this host. */
-    private List<Snapshot> fetch(BackupSelection selection) throws IOException {
+    private List<Snapshot> select(BackupSelection selection) throws RefusedException {
         List<Snapshot> snapshots = selection.snapshots();
         requireNoChangeSince(selection.started());
-        for (Snapshot snapshot : snapshots) {
-            catalog.addHolder(snapshot.number(), group.view().self());
-            replicator.copy(catalog.get(snapshot.number()));
-        }
         return snapshots;
+    }
+
+    private void fetch(Snapshot snapshot) throws IOException {
+        catalog.addHolder(snapshot.number(), group.view().self());
+        replicator.copy(catalog.get(snapshot.number()));
+    }
+
+    /** A worker is not trusted, and one malformed tree would make the whole backup fail its verification. */
+    private void fetchAndCheck(Snapshot snapshot) throws IOException {
+        try {
+            fetch(snapshot);
+            local.use(store -> {
+                StreamedTrees.check(store, snapshot.root(), dataDirectory());
+                return snapshot;
+            });
+        } catch (MalformedTreeException e) {
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED,
+                    "Cannot back up %s from %s: %s"
+                            .formatted(
+                                    snapshot.source().claim(),
+                                    group.view().name(snapshot.source().host()),
+                                    e.getMessage()),
+                    e);
+        }
+    }
+
+    /** Returns the checked snapshots, or the newest ones if the backup has taken so long that some have expired. */
+    private List<Snapshot> toWrite(Prepared backup) throws RefusedException {
+        List<Snapshot> newest = select(backup.selection());
+        boolean listed = backup.checked().stream()
+                .allMatch(one -> catalog.index().named(one.source(), one.name()).isPresent());
+        return listed ? backup.checked() : newest;
+    }
+
+    private Path dataDirectory() {
+        return local.restoreDirectory().resolveSibling("");
     }
 
     /**
@@ -155,11 +216,14 @@ public final class SnapshotBackupPart implements BackupPart {
 
     @Override
     public void write(Path directory, Archive archive) throws IOException {
-        BackupSelection selection = Objects.requireNonNull(prepared, "the backup has not been prepared");
+        Prepared backup = Objects.requireNonNull(prepared, "the backup has not been prepared");
         // An empty index makes a restore forget the snapshots that the backup omits.
-        if (!selection.snapshots().isEmpty() || !catalog.index().all().isEmpty()) {
+        if (!backup.selection().snapshots().isEmpty() || !catalog.index().all().isEmpty()) {
             List<Snapshot> written = local.use(store -> {
-                List<Snapshot> snapshots = fetch(selection);
+                List<Snapshot> snapshots = toWrite(backup);
+                for (Snapshot snapshot : snapshots) {
+                    fetch(snapshot);
+                }
                 ChunkFiles.write(store, snapshots.stream().map(Snapshot::root).toList(), archive);
                 return snapshots;
             });
@@ -169,7 +233,7 @@ public final class SnapshotBackupPart implements BackupPart {
 
     @Override
     public Optional<Verifier> verifier() throws IOException {
-        return Optional.of(new BackupVolumes(local.restoreDirectory().resolveSibling("")));
+        return Optional.of(new BackupVolumes(dataDirectory()));
     }
 
     @Override
@@ -183,18 +247,40 @@ public final class SnapshotBackupPart implements BackupPart {
         return List.of(Json.read(Files.readAllBytes(directory.resolve(INDEX)), Snapshot[].class));
     }
 
+    @Override
+    public List<Finding> problems() {
+        return problems;
+    }
+
+    /** Returns whether the group is the restored one, rather than that of surviving hosts with newer data. */
+    private boolean mayImport() throws IOException {
+        GroupView view = group.view();
+        if (view.leads() && view.voters().size() == 1) {
+            return true;
+        }
+        Path confirmation = dataDirectory().resolve(SITE_LOST);
+        return view.leader().isPresent()
+                && Files.exists(confirmation)
+                && Files.readString(confirmation).equals(view.id());
+    }
+
     private Duration round() {
         Path directory = local.restoreDirectory();
         try {
             if (!Files.exists(directory.resolve(INDEX))) {
                 FileTree.delete(directory);
+                problems = List.of();
                 return ReconcileLoop.IDLE;
             }
-            if (group.view().leads() && group.view().voters().size() == 1) {
+            if (mayImport()) {
                 importAll(directory);
             }
         } catch (IOException e) {
             LOG.error("Cannot import the volumes of the site backup; will retry: {}", SnapshotRefusals.detail(e));
+            Reason reason = new Reason(
+                    "Cannot import the volumes of the site backup: " + SnapshotRefusals.detail(e),
+                    "The import is retried. Check the free disk space and diskPercent in bowline.snapshots, and check the file with bowline backup verify.");
+            problems = List.of(new Finding("volume-import", reason, "/volumes", true));
             return RETRY_DELAY.multipliedBy(10);
         }
         return RETRY_DELAY;
@@ -215,12 +301,12 @@ public final class SnapshotBackupPart implements BackupPart {
                     .takeWhile(one -> !edit.isFull())
                     .forEach(edit::forget));
         }
-        catalog.edit(edit -> imported.forEach(one -> edit.add(
-                one.name(),
-                Snapshot.Trigger.BACKUP,
-                one.source(),
-                one.contents(),
-                List.of(group.view().self()))));
+        List<HostId> holders = List.of(group.view().self());
+        for (int from = 0; from < imported.size(); from += IMPORT_BATCH) {
+            List<Snapshot> batch = imported.subList(from, Math.min(from + IMPORT_BATCH, imported.size()));
+            catalog.edit(edit -> batch.forEach(
+                    one -> edit.add(one.name(), Snapshot.Trigger.BACKUP, one.source(), one.contents(), holders)));
+        }
         Files.delete(directory.resolve(INDEX));
         AtomicFiles.force(directory);
     }

@@ -26,6 +26,12 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ConsumerType
 public interface BackupPart {
+    /**
+     * A file in the data directory that has the group's id while a site restore waits for the {@code SITE} parts. The
+     * backup's other hosts have been removed by then, so any other member has joined the restored site.
+     */
+    String SITE_LOST = "site-lost";
+
     /** The default size limit of a file in bytes. A file of this size can be parsed in memory. */
     long SMALL_FILE = 4 << 20;
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.Run;
 import org.bowline.volumes.control.VolumeIndex.Fault;
@@ -32,6 +33,7 @@ import org.bowline.volumes.state.SnapshotRefusals;
  */
 public final class BackupSelection {
     private static final String EXCLUDE = ". To back up everything else, use site:backup --allow-incomplete";
+    private static final int MAX_REJECTED = 3; // for each volume, because each snapshot is copied and read
 
     private final ClusterReader reader;
     private final Jobs jobs;
@@ -41,6 +43,8 @@ public final class BackupSelection {
     private final ClusterVolumes cluster;
     private final List<Volume> volumes;
     private final Map<Source, Optional<Snapshot>> substitutes = new HashMap<>(); // empty if the volume is omitted
+    private final Map<Source, String> gaps = new LinkedHashMap<>();
+    private final Map<Source, Set<Digest>> rejected = new HashMap<>();
 
     /** Blocks on the API server, if there is a cluster. */
     public BackupSelection(ClusterReader reader, Jobs jobs, SnapshotCatalog catalog) throws IOException {
@@ -67,11 +71,10 @@ public final class BackupSelection {
         return started;
     }
 
-    /** Like {@link #takeSnapshots}, but continues after a failure. Returns what is missing or outdated. */
-    public List<String> takeAvailableSnapshots(Snapshotter snapshotter) {
+    /** Like {@link #takeSnapshots}, but continues after a failure. See {@link #gaps}. */
+    public void takeAvailableSnapshots(Snapshotter snapshotter) {
         record Batch(String namespace, HostId host, Trigger trigger) {}
         Map<Batch, List<Source>> batches = new LinkedHashMap<>();
-        List<String> gaps = new ArrayList<>();
         for (Volume volume : volumes) {
             Source source = volume.source();
             if (isReadable(volume)) {
@@ -79,7 +82,7 @@ public final class BackupSelection {
                         source.namespace(), source.host(), volume.isBound() ? Trigger.TRANSFER : Trigger.RELEASED);
                 batches.computeIfAbsent(batch, key -> new ArrayList<>()).add(source);
             } else {
-                gaps.add(substitute(source, "It was unavailable on " + cluster.name(source.host())));
+                substitute(source, "It was unavailable on " + cluster.name(source.host()));
             }
         }
         Map<String, String> names = new HashMap<>(); // by namespace
@@ -88,21 +91,34 @@ public final class BackupSelection {
                 snapshotter.take(
                         sources, names.computeIfAbsent(batch.namespace(), this::newName), batch.trigger(), () -> {});
             } catch (IOException e) {
-                sources.forEach(source -> gaps.add(substitute(source, SnapshotRefusals.detail(e))));
+                sources.forEach(source -> substitute(source, SnapshotRefusals.detail(e)));
             }
         });
-        return gaps;
     }
 
-    /** Selects the newest snapshot that a reachable host has, and returns the consequence. */
-    private String substitute(Source volume, String reason) {
+    /** Returns what is missing or outdated. */
+    public List<String> gaps() {
+        return List.copyOf(gaps.values());
+    }
+
+    /** Drops a snapshot that cannot be backed up. Returns its substitute, or empty if the volume is omitted. */
+    public Optional<Snapshot> reject(Snapshot snapshot, String reason) {
+        rejected.computeIfAbsent(snapshot.source(), key -> new HashSet<>()).add(snapshot.root());
+        return substitute(snapshot.source(), reason);
+    }
+
+    /** Selects the newest snapshot that a reachable host has, and records the consequence. */
+    private Optional<Snapshot> substitute(Source volume, String reason) {
+        Set<Digest> unusable = rejected.getOrDefault(volume, Set.of());
         Optional<Snapshot> last = catalog.index().ofVolume(volume.volume()).stream()
+                .filter(one -> unusable.size() < MAX_REJECTED && !unusable.contains(one.root()))
                 .filter(catalog.copies()::isAvailable)
                 .findFirst();
         substitutes.put(volume, last);
         String state = last.map(one -> "lacks the changes since " + one.time().truncatedTo(ChronoUnit.SECONDS))
                 .orElse("is not in the backup");
-        return "The volume of %s %s. %s.".formatted(volume.claim(), state, reason);
+        gaps.put(volume, "The volume of %s %s. %s.".formatted(volume.claim(), state, reason));
+        return last;
     }
 
     /** Blocks until every volume has a snapshot of its present state. */

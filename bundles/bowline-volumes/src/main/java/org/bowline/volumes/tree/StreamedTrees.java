@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.base.hash.Sha256;
 
 /**
@@ -36,6 +37,21 @@ public final class StreamedTrees implements ChunkSource, Closeable {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /** Checks that a stored tree would pass {@link #verify} in a backup, and could not make other trees fail. */
+    public static void check(ChunkStore store, Digest root, Path directory) throws IOException {
+        try (StreamedTrees trees = new StreamedTrees(directory)) {
+            TreeWalk walk = new TreeWalk(store, chunks -> {
+                for (Digest chunk : chunks) {
+                    trees.add(
+                            store.read(chunk).orElseThrow(() -> new IOException("a chunk of the snapshot is missing")));
+                }
+            });
+            walk.walk(root);
+            MalformedTreeException.check(trees.awaitedBlocks.isEmpty(), "it refers to another snapshot");
+            trees.verify(root);
+        }
     }
 
     /** Checks the next chunk. A damaged chunk has another hash, so {@link #verify} finds the real one missing. */

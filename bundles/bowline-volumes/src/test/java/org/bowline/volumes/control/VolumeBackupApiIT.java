@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.json.Json;
@@ -19,6 +21,7 @@ import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.tree.TestTree;
 import org.junit.jupiter.api.Test;
 
 class VolumeBackupApiIT extends VolumeScenario {
@@ -145,5 +148,50 @@ class VolumeBackupApiIT extends VolumeScenario {
                         () -> a.records.get(unused.claim()).orElseThrow().source(),
                         one -> one.host().equals(a.id));
         assertThat(rows(restored)).hasContent("kept");
+    }
+
+    @Test
+    void anIncompleteBackupSkipsAMalformedSnapshot() throws Exception {
+        Snapshot intact = snapshot("intact");
+        c.agent.store.use(store -> {
+            TestTree tree = new TestTree(store);
+            tree.file("/..", "escape");
+            Snapshot.Contents malformed = new Snapshot.Contents(tree.finish(), Instant.now(), 0, 0);
+            a.catalog.edit(edit -> edit.add("malformed", Trigger.SCHEDULED, original, malformed, List.of(c.id)));
+            return malformed;
+        });
+        await().until(() ->
+                a.catalog.copies().isAvailable(a.catalog.index().all().get(0)));
+        powerOff(b);
+        SnapshotBackupPart part = backupPart();
+
+        List<String> gaps = part.prepareIncompleteBackup();
+        write(part, directory);
+
+        assertThat(gaps).singleElement().asString().contains(original.claim(), "malformed");
+        assertThat(Json.read(Files.readAllBytes(directory.resolve("snapshots.json")), Snapshot[].class))
+                .extracting(Snapshot::root)
+                .containsExactly(intact.root());
+    }
+
+    @Test
+    void aConfirmedImportRunsWithSeveralVotersAndReportsItsFailure() throws Exception {
+        Snapshot like = snapshot("like");
+        Path index = Files.createDirectories(a.agent.store.restoreDirectory()).resolve("snapshots.json");
+        Files.write(index, Json.bytes(Collections.nCopies(250, like)));
+        Path damaged = Files.writeString(index.resolveSibling("0.chunks"), "x");
+        Files.writeString(
+                a.agent.host.data().resolve(BackupPart.SITE_LOST),
+                a.agent.group.view().id());
+
+        SnapshotBackupPart part = backupPart();
+        await().untilAsserted(() -> assertThat(part.problems())
+                .anyMatch(finding -> finding.reason().detail().contains("invalid length")));
+
+        part.close();
+        Files.delete(damaged);
+        backupPart();
+        await().until(() -> Files.notExists(index));
+        assertThat(a.catalog.index().all()).hasSize(250).allMatch(one -> one.trigger() == Trigger.BACKUP);
     }
 }

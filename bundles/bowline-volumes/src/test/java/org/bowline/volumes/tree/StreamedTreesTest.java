@@ -70,6 +70,7 @@ class StreamedTreesTest {
 
         verify(backUp(roots), roots);
 
+        StreamedTrees.check(store, roots.get(0), directory);
         assertThat(directory).isDirectoryNotContaining("glob:**.tmp");
     }
 
