@@ -25,7 +25,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.bowline.api.operation.Operation;
 import org.bowline.itests.Agent;
-import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 import org.bowline.itests.release.Releases;
@@ -208,8 +207,10 @@ final class GuestbookTarget implements SafetyTarget {
             Agent fresh = hosts.addHost();
             operator.prefer(fresh);
             operator.shell(fresh, "site:restore -y %s --key %s".formatted(backup, key));
-            KubernetesScenario.eventually(
-                    () -> assertThat(ClusterCalls.current(fresh).path("nodes")).hasSize(1));
+            KubernetesScenario.eventually(() -> assertThat(operations())
+                    .filteredOn(operation -> operation.kind().equals("site-restore"))
+                    .singleElement()
+                    .returns(Operation.Status.COMPLETED, Operation::status));
         } catch (IOException e) {
             throw new UncheckedIOException("The backup cannot be restored: " + e.getMessage(), e);
         }
