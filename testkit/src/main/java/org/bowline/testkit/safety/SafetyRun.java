@@ -31,6 +31,7 @@ public final class SafetyRun {
     private static final int MAX_OVERLAP = 20; // ticks between the starts of two actions
     private static final int RETRY_TICKS = 30; // a disturbed site may need time to notice a fault
     private static final Duration STATUS_LIMIT = Duration.ofMinutes(2); // to notice a fault
+    private static final String WRITES_SUCCEED = "  writes succeed";
     private static final Set<Operation.Status> WAITING = Set.of(Operation.Status.PENDING, Operation.Status.PAUSED);
     private static final Set<Action> REPLACING = Set.of(Action.RESTORE, Action.RESET, Action.ROLLBACK);
 
@@ -41,7 +42,7 @@ public final class SafetyRun {
     private final DataHistory history;
     private final Map<String, String> loggedOperations = new HashMap<>();
     private final Lock client = new ReentrantLock(true);
-    private boolean writable = true; // guarded by client
+    private String lastOutcome = WRITES_SUCCEED; // guarded by client
     private final Set<String> failedOperations = new HashSet<>();
     private List<SafetyTarget.Listed> lastSnapshots = List.of();
     private int refused;
@@ -160,20 +161,21 @@ public final class SafetyRun {
             long row = history.nextRow();
             target.write(row);
             history.acknowledge(row);
-            return logWritable(true, "  writes succeed");
+            logOutcome(WRITES_SUCCEED);
+            return true;
         } catch (IOException e) {
-            return logWritable(false, "  writes fail: " + e);
+            logOutcome("  writes fail: " + e);
+            return false;
         } finally {
             client.unlock();
         }
     }
 
-    private boolean logWritable(boolean now, String event) {
-        if (writable != now) {
-            history.log(event);
+    private void logOutcome(String outcome) {
+        if (!outcome.equals(lastOutcome)) {
+            history.log(outcome);
         }
-        writable = now;
-        return now;
+        lastOutcome = outcome;
     }
 
     /** Checks what must hold even while the faults last. */
