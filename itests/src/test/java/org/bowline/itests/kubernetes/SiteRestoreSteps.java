@@ -36,7 +36,7 @@ record SiteRestoreSteps(ApplicationScenario test) {
                         "pipefail",
                         "-c",
                         "age -d -i %s %s | tar -tz".formatted(file("key"), file("site.age"))))
-                .contains("etcd.db", "snapshots.json", "application-values/key", ".values");
+                .contains("etcd.db", "last-pod-address", "snapshots.json", "application-values/key", ".values");
         String backup = file("site.age") + " --key " + file("key");
         assertThat(test.shell(host, "backup verify " + backup)).contains("site backup is intact", "guestbook/");
     }

@@ -32,6 +32,7 @@ public final class KubernetesBackupPart implements BackupPart {
     private static final String DIRECTORY = "kubernetes-backup";
     private static final String KEYS = "keys.json"; // exists only after a restore
     private static final String ETCD = "etcd.db";
+    private static final String POD_ADDRESS = "last-pod-address"; // the restored Services lead to the earlier ones
     private static final String RESTORED_SNAPSHOT = "000001-restored";
     private static final long MAX_ETCD = 8L << 30; // bytes; the largest size that etcd recommends
 
@@ -54,7 +55,7 @@ public final class KubernetesBackupPart implements BackupPart {
 
     @Override
     public boolean includes(String path) {
-        return path.equals(KEYS) || path.equals(ETCD);
+        return path.equals(KEYS) || path.equals(ETCD) || path.equals(POD_ADDRESS);
     }
 
     @Override
@@ -80,6 +81,10 @@ public final class KubernetesBackupPart implements BackupPart {
                 Files.move(snapshots.file(snapshots.take("backup").name()), file, StandardCopyOption.REPLACE_EXISTING);
                 archive.copy(ETCD);
                 archive.add(KEYS, Json.bytes(self.node().keys()));
+                Path address = self.node().paths().lastPodAddress();
+                if (Files.exists(address)) {
+                    archive.add(POD_ADDRESS, Files.readAllBytes(address));
+                }
             } finally {
                 Files.deleteIfExists(file);
             }
@@ -108,6 +113,10 @@ public final class KubernetesBackupPart implements BackupPart {
             throw new NotReadyException("The site restore is waiting for this host to take over");
         }
         new StateFile(paths.keys()).write(Files.readAllBytes(directory.resolve(KEYS)));
+        if (Files.exists(directory.resolve(POD_ADDRESS))) {
+            Files.createDirectories(paths.lastPodAddress().getParent());
+            Files.move(directory.resolve(POD_ADDRESS), paths.lastPodAddress(), StandardCopyOption.REPLACE_EXISTING);
+        }
         Path snapshot = new EtcdSnapshots(paths).file(RESTORED_SNAPSHOT);
         Files.createDirectories(snapshot.getParent());
         AtomicFiles.replace(snapshot, out -> Files.copy(directory.resolve(ETCD), out));

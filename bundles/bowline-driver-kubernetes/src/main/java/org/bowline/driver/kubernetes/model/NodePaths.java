@@ -41,6 +41,14 @@ public record NodePaths(Path root) {
         return node().resolve("keys.json");
     }
 
+    /**
+     * Returns the file in which the CNI plug-in records the last address that it has given to a pod. Its directory also
+     * has one file for each address in use.
+     */
+    public Path lastPodAddress() {
+        return node().resolve("ipam/bowline/last_reserved_ip.0");
+    }
+
     /** Returns the symbolic link to the current programs. Containers outlive an upgrade, so they must use this path. */
     public Path bin() {
         return root.resolve("bin");

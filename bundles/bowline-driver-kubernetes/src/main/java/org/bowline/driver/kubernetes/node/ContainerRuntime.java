@@ -55,8 +55,17 @@ record ContainerRuntime(NodePaths paths) {
     void prepare() throws IOException {
         if (!Files.isDirectory(NodePaths.RUNTIME)) {
             FileTree.delete(paths.node().resolve("containerd"));
+            releasePodAddresses();
             Files.createDirectories(NodePaths.RUNTIME);
         }
+    }
+
+    /**
+     * Frees the addresses of the previous pods, but lets the new ones continue after them. Services still lead to the
+     * old addresses for a while, so a pod that reused one would receive another application's connections.
+     */
+    void releasePodAddresses() throws IOException {
+        FileTree.deleteSiblings(paths.lastPodAddress());
     }
 
     /**

@@ -363,6 +363,10 @@ public final class LocalNode {
         return daemon(name).supervisor().logs(lines, after, "");
     }
 
+    public NodePaths paths() {
+        return paths;
+    }
+
     public ApiConnection connection() {
         return connection;
     }

@@ -2,9 +2,16 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import org.bowline.base.json.Json;
+import org.bowline.base.process.FileTree;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +32,36 @@ class ContainerRuntimeTest {
         Optional<Recovery> later = Optional.of(new Recovery("edge", 3, TestNodes.FIRST.host(), "", 2));
         assertThat(ContainerRuntime.predatesRestore(before, later)).isTrue();
         assertThat(ContainerRuntime.predatesRestore(after, later)).isFalse();
+    }
+
+    /** The host-local plug-in has written these files. */
+    @Test
+    void newPodsContinueAfterTheAddressesOfThePreviousOnes(@TempDir Path root) throws IOException {
+        NodePaths paths = new NodePaths(root);
+        JsonNode network = Json.MAPPER.readTree(Templates.render(
+                "cni.json",
+                Map.of(
+                        "node",
+                        paths.node(),
+                        "runtime",
+                        root.resolve("run"),
+                        "bridge",
+                        "cni0",
+                        "mtu",
+                        1500,
+                        "podSubnet",
+                        "10.244.0.0/24")));
+        Path addresses = Path.of(
+                network.findValue("dataDir").asText(), network.path("name").asText());
+        ContainerRuntime runtime = new ContainerRuntime(paths);
+        runtime.releasePodAddresses(); // on a new node
+        Files.writeString(Files.createDirectories(addresses).resolve("10.244.0.2"), "sandbox\r\neth0");
+        Files.writeString(addresses.resolve("last_reserved_ip.0"), "10.244.0.2");
+
+        runtime.releasePodAddresses();
+
+        assertThat(FileTree.children(addresses)).containsExactly(paths.lastPodAddress());
+        assertThat(paths.lastPodAddress()).hasContent("10.244.0.2");
     }
 
     private static final String SHIM = "/usr/bin/containerd-shim-runc-v2 -namespace k8s.io"
