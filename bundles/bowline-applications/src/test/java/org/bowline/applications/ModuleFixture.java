@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.core.ThrowingRunnable;
 import org.bowline.api.Actor;
@@ -87,6 +88,7 @@ public abstract class ModuleFixture {
     protected volatile Optional<String> replacement = Optional.empty();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
+    final List<Node> otherNodes = new CopyOnWriteArrayList<>();
     volatile boolean stale;
     protected volatile String clusterId = "cluster";
     volatile Optional<Reason> unavailable = Optional.empty();
@@ -196,7 +198,7 @@ public abstract class ModuleFixture {
             case "watch" -> server.watch((Runnable) arguments[0]);
             case "helm" -> TestApiServer.program("helm");
             case "kubeconfig" -> kubeconfig;
-            case "nodes" -> List.of(self);
+            case "nodes" -> Stream.concat(Stream.of(self), otherNodes.stream()).toList();
             default -> throw new UnsupportedOperationException(method.getName());
         });
     }

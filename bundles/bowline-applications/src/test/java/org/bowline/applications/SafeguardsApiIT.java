@@ -3,6 +3,9 @@ package org.bowline.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Refusal;
@@ -20,6 +24,7 @@ import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.Task;
 import org.bowline.base.operation.Run;
 import org.bowline.base.release.PublisherKey;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
@@ -51,6 +56,59 @@ class SafeguardsApiIT extends ModuleFixture {
 
     private String reclaimPolicy(Volume volume) {
         return api.persistentVolumes().withName(volume.id()).require().getSpec().getPersistentVolumeReclaimPolicy();
+    }
+
+    private Resource<StatefulSet> workload() {
+        return api.apps().statefulSets().inNamespace(shop.namespace()).withName("db");
+    }
+
+    /** No kubelet ever confirms the pod's deletion. */
+    private Resource<Pod> upgradeWithPodOnAnotherHost(boolean lost) throws IOException {
+        enableSnapshots();
+        complete(install(""));
+        complete(upgrade(""));
+        otherNodes.add(new Node("b", Fixtures.HOST, "b", "192.0.2.2", lost, false, false));
+        String yaml = """
+                metadata:
+                  name: stuck
+                  namespace: %s
+                  ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: %s, blockOwnerDeletion: true}]
+                spec: {nodeName: b, containers: [{name: main, image: main}]}
+                """.formatted(
+                        shop.namespace(), workload().require().getMetadata().getUid());
+        Resource<Pod> pod = api.resource(Fixtures.object(Pod.class, yaml));
+        pod.create();
+        return pod;
+    }
+
+    @Test
+    void aPodOnALostHostDoesNotBlockARollbackWithData() throws IOException {
+        Resource<Pod> pod = upgradeWithPodOnAnotherHost(true);
+
+        complete(applications.rollback(shop, Optional.empty(), true, Optional.of(30), USER));
+
+        assertThat(applied()).containsEntry("version", "1.0.0");
+        assertThat(pod.require().isMarkedForDeletion()).isTrue();
+    }
+
+    @Test
+    void aPodOnALostHostDoesNotBlockAnUninstallation() throws IOException {
+        Resource<Pod> pod = upgradeWithPodOnAnotherHost(true);
+
+        complete(uninstall());
+
+        assertThat(workload().get()).isNull();
+        assertThat(pod.require().isMarkedForDeletion()).isTrue();
+    }
+
+    @Test
+    void aWorkloadWhosePodDoesNotStopIsCreatedAgain() throws IOException {
+        upgradeWithPodOnAnotherHost(false);
+
+        start(applications.rollback(shop, Optional.empty(), true, Optional.of(10), USER));
+
+        assertThat(finish(steps)).contains("Stopping the pods", "the data was not changed");
+        assertThat(workload().require().isMarkedForDeletion()).isFalse();
     }
 
     @Test

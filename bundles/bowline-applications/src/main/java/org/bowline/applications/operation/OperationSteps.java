@@ -132,7 +132,7 @@ public final class OperationSteps implements StepAction<Task> {
 
     private Outcome<Task> stop(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         List<Resource> workloads = state.currentRevision(releases).rendered().workloads();
-        new Workloads(kubernetes.api()).delete(workloads, attempt);
+        new Workloads(kubernetes.api()).delete(workloads, ignoringLostPods(task, attempt));
         return Outcome.next(task.at(Phase.RESTORE));
     }
 
@@ -187,7 +187,7 @@ public final class OperationSteps implements StepAction<Task> {
         try {
             if (request.base() == 0) {
                 claims.retain(state.application().claims(), attempt);
-                helm.uninstall(task.release(), false, values(task), request.timeout(), attempt);
+                helm.uninstall(task.release(), false, values(task), request.timeout(), ignoringLostPods(task, attempt));
                 return "The application was removed again, and any volumes were kept";
             }
             boolean changed = state.newest() > request.base() || request.restoresData();
@@ -210,6 +210,9 @@ public final class OperationSteps implements StepAction<Task> {
             return "There is no successful revision to roll back to";
         }
         Revision previous = releases.read(stored.get());
+        if (request.restoresData()) {
+            new Workloads(kubernetes.api()).finishDeletion(previous.rendered().workloads(), attempt);
+        }
         claims.retain(state.application().claims(), attempt);
         claims.rebind(previous.rendered().claims().keySet(), attempt);
         helm.rollback(
@@ -242,7 +245,8 @@ public final class OperationSteps implements StepAction<Task> {
             claims.retainAll(attempt);
         }
         try {
-            helm.uninstall(task.release(), request.hooks(), values(task), request.timeout(), attempt);
+            helm.uninstall(
+                    task.release(), request.hooks(), values(task), request.timeout(), ignoringLostPods(task, attempt));
             return Outcome.next(task.at(Phase.ERASE));
         } catch (HelmException e) {
             rethrowIfTransient(e);
@@ -336,6 +340,14 @@ public final class OperationSteps implements StepAction<Task> {
         return () -> {
             attempt.check();
             troubleshooter.replaceStuckPods(task);
+        };
+    }
+
+    /** Returns an attempt whose checks also keep a deletion from waiting for a lost host. */
+    private StepAttempt ignoringLostPods(Task task, StepAttempt attempt) {
+        return () -> {
+            attempt.check();
+            troubleshooter.stopWaitingForLostPods(task);
         };
     }
 

@@ -83,6 +83,42 @@ public final class Troubleshooter {
                 + status.problems().get(0).detail();
     }
 
+    /**
+     * Lets Kubernetes delete the owners of pods that are terminating on a lost host. The pods themselves are not
+     * removed, because the host may only be cut off, and a StatefulSet would then run the same pod twice.
+     */
+    void stopWaitingForLostPods(Task task) {
+        try {
+            KubernetesClient api = kubernetes.api();
+            List<String> lost = kubernetes.nodes().stream()
+                    .filter(KubernetesAccess.Node::lost)
+                    .map(KubernetesAccess.Node::name)
+                    .toList();
+            for (Pod pod : kubernetes.state().pods().in(task.release().namespace())) {
+                if (blocksItsOwner(pod) && lost.contains(pod.getSpec().getNodeName())) {
+                    ApiCalls.run(() -> api.pods()
+                            .inNamespace(task.release().namespace())
+                            .withName(pod.getMetadata().getName())
+                            .accept(Troubleshooter::unblockOwner));
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot update a lost pod of {}; will retry: {}", task.release(), e.toString());
+        }
+    }
+
+    private static boolean blocksItsOwner(Pod pod) {
+        return pod.isMarkedForDeletion()
+                && pod.getMetadata().getOwnerReferences().stream()
+                        .anyMatch(owner -> Boolean.TRUE.equals(owner.getBlockOwnerDeletion()));
+    }
+
+    private static void unblockOwner(Pod live) {
+        if (blocksItsOwner(live)) {
+            live.getMetadata().getOwnerReferences().forEach(owner -> owner.setBlockOwnerDeletion(false));
+        }
+    }
+
     /** Deletes the {@link StuckPods}. The precondition protects a pod that has recovered or been replaced. */
     void replaceStuckPods(Task task) {
         try {

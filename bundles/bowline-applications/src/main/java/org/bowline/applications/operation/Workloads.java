@@ -31,6 +31,26 @@ record Workloads(KubernetesClient api) {
         }
     }
 
+    /**
+     * Removes the workloads that are still being deleted, without waiting for their pods. Helm would only update such a
+     * workload, which would then disappear.
+     */
+    void finishDeletion(List<Rendered.Resource> workloads, StepAttempt attempt) throws IOException {
+        for (Rendered.Resource workload : workloads) {
+            if (workload.claims().isEmpty() && isBeingDeleted(workload.key())) {
+                attempt.check();
+                ApiCalls.run(() -> resource(workload.key())
+                        .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                        .delete());
+            }
+            attempt.await(() -> !isBeingDeleted(workload.key()));
+        }
+    }
+
+    private boolean isBeingDeleted(ObjectKey key) throws IOException {
+        return ApiCalls.get(() -> resource(key).get() instanceof HasMetadata found && found.isMarkedForDeletion());
+    }
+
     private Resource<?> resource(ObjectKey key) {
         Class<? extends HasMetadata> type = switch (key.kind()) {
             case "Deployment" -> Deployment.class;
