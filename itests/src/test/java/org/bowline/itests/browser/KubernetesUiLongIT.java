@@ -93,7 +93,6 @@ class KubernetesUiLongIT {
             assertThat(ui.find("td[data-label='Newest copy']").allTextContents())
                     .containsOnly("Unknown");
         } finally {
-
             site.on(host, "pkill -CONT -x kube-apiserver");
         }
         await().pollInSameThread()

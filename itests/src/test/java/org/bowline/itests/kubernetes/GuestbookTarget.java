@@ -30,9 +30,9 @@ import org.bowline.itests.Site;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
 import org.bowline.spi.rest.ApiJson;
-import org.bowline.testkit.safety.Action;
 import org.bowline.testkit.safety.Choices;
 import org.bowline.testkit.safety.DataHistory;
+import org.bowline.testkit.safety.SafetyAction;
 import org.bowline.testkit.safety.SafetyTarget;
 
 /** The example application on packaged agents. Its PostgreSQL is written through the virtual IP and the web server. */
@@ -69,7 +69,7 @@ final class GuestbookTarget implements SafetyTarget {
     }
 
     @Override
-    public void perform(Action action, RandomGenerator random, DataHistory history) throws IOException {
+    public void perform(SafetyAction action, RandomGenerator random, DataHistory history) throws IOException {
         Choices choices = new Choices(random, history);
         switch (action) {
             case POWER_CUT_ONE -> hosts.powerOff(choices.pick(hosts.poweredOn(), Agent::name));

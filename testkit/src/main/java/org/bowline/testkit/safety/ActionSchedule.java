@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param seed decides which hosts and snapshots are chosen, and when an action interrupts the previous one
  */
-public record ActionSchedule(long seed, List<List<Action>> rounds) {
+public record ActionSchedule(long seed, List<List<SafetyAction>> rounds) {
     private static final int ROUND = 3; // actions
 
     public ActionSchedule {
@@ -21,12 +21,12 @@ public record ActionSchedule(long seed, List<List<Action>> rounds) {
 
     /** Returns a schedule that depends only on its arguments. */
     public static ActionSchedule random(long seed, int steps) {
-        Action[] all = Action.values();
-        List<Action> actions = new SplittableRandom(seed)
+        SafetyAction[] all = SafetyAction.values();
+        List<SafetyAction> actions = new SplittableRandom(seed)
                 .ints(steps, 0, all.length)
                 .mapToObj(index -> all[index])
                 .toList();
-        List<List<Action>> rounds = new ArrayList<>();
+        List<List<SafetyAction>> rounds = new ArrayList<>();
         for (int from = 0; from < steps; from += ROUND) {
             rounds.add(actions.subList(from, Math.min(from + ROUND, steps)));
         }
@@ -36,9 +36,9 @@ public record ActionSchedule(long seed, List<List<Action>> rounds) {
     /**
      * Returns a schedule in which every action follows the given one within a round, and precedes it across a repair.
      */
-    public static ActionSchedule pairs(Action first) {
-        List<List<Action>> rounds = new ArrayList<>();
-        for (Action second : Action.values()) {
+    public static ActionSchedule pairs(SafetyAction first) {
+        List<List<SafetyAction>> rounds = new ArrayList<>();
+        for (SafetyAction second : SafetyAction.values()) {
             rounds.add(List.of(first, second));
         }
         rounds.add(List.of(first));
@@ -48,8 +48,9 @@ public record ActionSchedule(long seed, List<List<Action>> rounds) {
     /** Reads the format of {@link #toString}, such as {@code 7:MOVE+KILL_AGENT,ETCD_RESTORE}. */
     public static ActionSchedule parse(String text) {
         String[] parts = text.split(":", 2);
-        List<List<Action>> rounds = Stream.of(parts[1].split(","))
-                .map(round -> Stream.of(round.split("\\+")).map(Action::valueOf).toList())
+        List<List<SafetyAction>> rounds = Stream.of(parts[1].split(","))
+                .map(round ->
+                        Stream.of(round.split("\\+")).map(SafetyAction::valueOf).toList())
                 .toList();
         return new ActionSchedule(Long.parseLong(parts[0]), rounds);
     }
@@ -69,10 +70,10 @@ public record ActionSchedule(long seed, List<List<Action>> rounds) {
 
     static Stream<ActionSchedule> expand(String word) {
         if (word.equals("pairs")) {
-            return Stream.of(Action.values()).map(ActionSchedule::pairs);
+            return Stream.of(SafetyAction.values()).map(ActionSchedule::pairs);
         }
         if (word.startsWith("pairs:")) {
-            return Stream.of(pairs(Action.valueOf(word.split(":")[1])));
+            return Stream.of(pairs(SafetyAction.valueOf(word.split(":")[1])));
         }
         if (word.matches("\\d+-\\d+x\\d+")) {
             String[] numbers = word.split("[-x]");
@@ -85,7 +86,7 @@ public record ActionSchedule(long seed, List<List<Action>> rounds) {
     @Override
     public String toString() {
         return rounds.stream()
-                .map(round -> round.stream().map(Action::name).collect(Collectors.joining("+")))
+                .map(round -> round.stream().map(SafetyAction::name).collect(Collectors.joining("+")))
                 .collect(Collectors.joining(",", seed + ":", ""));
     }
 }

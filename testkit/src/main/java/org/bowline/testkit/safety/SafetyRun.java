@@ -33,7 +33,8 @@ public final class SafetyRun {
     private static final Duration STATUS_LIMIT = Duration.ofMinutes(2); // to notice a fault
     private static final String WRITES_SUCCEED = "  writes succeed";
     private static final Set<Operation.Status> WAITING = Set.of(Operation.Status.PENDING, Operation.Status.PAUSED);
-    private static final Set<Action> REPLACING = Set.of(Action.RESTORE, Action.RESET, Action.ROLLBACK);
+    private static final Set<SafetyAction> REPLACING =
+            Set.of(SafetyAction.RESTORE, SafetyAction.RESET, SafetyAction.ROLLBACK);
 
     private final SafetyTarget target;
     private final ActionSchedule schedule;
@@ -73,7 +74,7 @@ public final class SafetyRun {
             repairAndCheck();
             Future<?> writing = writer.scheduleWithFixedDelay(this::write, 0, tick.toMillis(), TimeUnit.MILLISECONDS);
             awaitNextSecond();
-            for (List<Action> round : schedule.rounds()) {
+            for (List<SafetyAction> round : schedule.rounds()) {
                 eventually("snapshots can be taken", target::checkpoint);
                 disturb(round, random);
                 checkStatus();
@@ -96,9 +97,9 @@ public final class SafetyRun {
         await().until(() -> Instant.now().getEpochSecond() > second);
     }
 
-    private void disturb(List<Action> round, SplittableRandom random) {
+    private void disturb(List<SafetyAction> round, SplittableRandom random) {
         for (int i = 0; i < round.size(); i++) {
-            Action action = round.get(i);
+            SafetyAction action = round.get(i);
             RandomGenerator choices = random.split(); // retries must not change the later choices
             int failedBefore = failedOperations.size();
             history.log(action.name());
@@ -128,7 +129,7 @@ public final class SafetyRun {
         }
     }
 
-    private void attempt(Action action, RandomGenerator choices) {
+    private void attempt(SafetyAction action, RandomGenerator choices) {
         long start = System.nanoTime();
         while (true) {
             try {

@@ -18,7 +18,7 @@ public interface SafetyTarget {
      *
      * @param history must be given every plan that loses data, before the plan is executed
      */
-    void perform(Action action, RandomGenerator random, DataHistory history) throws IOException;
+    void perform(SafetyAction action, RandomGenerator random, DataHistory history) throws IOException;
 
     /**
      * Ends all faults, and does what an operator would do to get three nodes and the application back. Never confirms a

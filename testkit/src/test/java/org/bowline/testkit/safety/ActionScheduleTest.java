@@ -18,16 +18,18 @@ class ActionScheduleTest {
 
     @Test
     void thePairsAreComplete() {
-        Stream<List<Action>> rounds = ActionSchedule.expand("pairs").flatMap(schedule -> schedule.rounds().stream());
+        Stream<List<SafetyAction>> rounds =
+                ActionSchedule.expand("pairs").flatMap(schedule -> schedule.rounds().stream());
 
         assertThat(rounds.filter(round -> round.size() == 2).distinct())
-                .hasSize(Action.values().length * Action.values().length);
+                .hasSize(SafetyAction.values().length * SafetyAction.values().length);
     }
 
     @Test
     void theFirstTenSeedsUseEveryAction() {
-        Stream<List<Action>> rounds = ActionSchedule.expand("1-10x15").flatMap(schedule -> schedule.rounds().stream());
+        Stream<List<SafetyAction>> rounds =
+                ActionSchedule.expand("1-10x15").flatMap(schedule -> schedule.rounds().stream());
 
-        assertThat(rounds.flatMap(List::stream)).contains(Action.values());
+        assertThat(rounds.flatMap(List::stream)).contains(SafetyAction.values());
     }
 }

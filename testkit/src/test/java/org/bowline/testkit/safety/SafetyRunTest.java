@@ -20,10 +20,10 @@ class SafetyRunTest {
     /** A database in memory, in which each of several actions breaks one guarantee. */
     private static final class FlawedSite implements SafetyTarget {
         private final Set<Long> rows = ConcurrentHashMap.newKeySet();
-        private final Set<Action> performed = ConcurrentHashMap.newKeySet();
+        private final Set<SafetyAction> performed = ConcurrentHashMap.newKeySet();
 
         @Override
-        public void perform(Action action, RandomGenerator random, DataHistory history) throws IOException {
+        public void perform(SafetyAction action, RandomGenerator random, DataHistory history) throws IOException {
             performed.add(action);
             switch (action) {
                 case ETCD_RESTORE -> rows.remove(1L);
@@ -38,7 +38,7 @@ class SafetyRunTest {
 
         @Override
         public void repair() {
-            performed.remove(Action.POWER_CUT_ONE);
+            performed.remove(SafetyAction.POWER_CUT_ONE);
         }
 
         @Override
@@ -46,7 +46,7 @@ class SafetyRunTest {
 
         @Override
         public void write(long row) throws IOException {
-            failAfter(Action.POWER_CUT_ONE);
+            failAfter(SafetyAction.POWER_CUT_ONE);
             rows.add(row);
         }
 
@@ -58,7 +58,7 @@ class SafetyRunTest {
         @Override
         public List<Operation> operations() {
             Operation.Status status =
-                    performed.contains(Action.MOVE) ? Operation.Status.IN_PROGRESS : Operation.Status.COMPLETED;
+                    performed.contains(SafetyAction.MOVE) ? Operation.Status.IN_PROGRESS : Operation.Status.COMPLETED;
             return List.of(new Operation(
                     "1",
                     "volume",
@@ -78,25 +78,25 @@ class SafetyRunTest {
 
         @Override
         public List<String> writers() {
-            return performed.contains(Action.PARTITION) ? List.of("a", "b") : List.of("a");
+            return performed.contains(SafetyAction.PARTITION) ? List.of("a", "b") : List.of("a");
         }
 
         @Override
         public List<String> frozen() {
-            return performed.contains(Action.KILL_AGENT) ? List.of("a") : List.of();
+            return performed.contains(SafetyAction.KILL_AGENT) ? List.of("a") : List.of();
         }
 
         @Override
         public List<Listed> snapshots() {
-            return List.of(new Listed("new", "first", performed.contains(Action.HOT_UPDATE) ? 0 : HOSTS));
+            return List.of(new Listed("new", "first", performed.contains(SafetyAction.HOT_UPDATE) ? 0 : HOSTS));
         }
 
         @Override
         public void readCopies() throws IOException {
-            failAfter(Action.TAKEOVER);
+            failAfter(SafetyAction.TAKEOVER);
         }
 
-        private void failAfter(Action action) throws IOException {
+        private void failAfter(SafetyAction action) throws IOException {
             if (performed.contains(action)) {
                 throw new IOException("failed after " + action);
             }

@@ -82,7 +82,7 @@ public final class BackupSelection {
                         source.namespace(), source.host(), volume.isBound() ? Trigger.TRANSFER : Trigger.RELEASED);
                 batches.computeIfAbsent(batch, key -> new ArrayList<>()).add(source);
             } else {
-                substitute(source, "It was unavailable on " + cluster.name(source.host()));
+                substitute(source, "The volume was unavailable on " + cluster.name(source.host()));
             }
         }
         Map<String, String> names = new HashMap<>(); // by namespace
@@ -144,7 +144,7 @@ public final class BackupSelection {
                 && !cluster.snapshots().newestIs(volume.source(), Trigger.BACKUP);
     }
 
-    /** An unused volume does not change, so its last snapshot can stand in for it. */
+    /** An unused volume does not change, so its last snapshot has the same data. */
     private void requireAvailable(Volume volume) throws IOException {
         Source source = volume.source();
         boolean hasLastState = !volume.isBound()

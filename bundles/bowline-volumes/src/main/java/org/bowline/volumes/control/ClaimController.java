@@ -26,8 +26,6 @@ import org.bowline.volumes.control.PersistentVolumes.Origin;
 import org.bowline.volumes.node.HostWorkers;
 import org.bowline.volumes.state.ClaimRecord;
 import org.bowline.volumes.state.ClaimRecords;
-import org.bowline.volumes.state.Inventories;
-import org.bowline.volumes.state.Inventories.Inventory;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot.Source;
@@ -35,6 +33,8 @@ import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.bowline.volumes.state.StoredVolume;
 import org.bowline.volumes.state.StoredVolume.Stage;
+import org.bowline.volumes.state.VolumeInventories;
+import org.bowline.volumes.state.VolumeInventories.Inventory;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -75,7 +75,7 @@ public final class ClaimController {
     private final KubernetesAccess kubernetes;
     private final ClusterReader reader;
     private final ClaimRecords records;
-    private final Inventories inventories;
+    private final VolumeInventories inventories;
     private final Jobs jobs;
     private final ClaimBinder binder;
     private final SnapshotCatalog catalog;
@@ -92,7 +92,7 @@ public final class ClaimController {
             @Reference KubernetesAccess kubernetes,
             @Reference ClusterReader reader,
             @Reference ClaimRecords records,
-            @Reference Inventories inventories,
+            @Reference VolumeInventories inventories,
             @Reference Jobs jobs,
             @Reference ClaimBinder binder,
             @Reference SnapshotCatalog catalog) {

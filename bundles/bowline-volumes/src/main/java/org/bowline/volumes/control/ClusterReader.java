@@ -26,10 +26,10 @@ import org.bowline.kubernetes.client.api.ObjectIndex;
 import org.bowline.volumes.state.ClaimRecords;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.HolderReport;
-import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.VolumeInventories;
 import org.bowline.volumes.state.VolumeOrigins;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -48,7 +48,7 @@ public final class ClusterReader {
     private final Slice<Cluster> clusters;
     private final Slice<PendingRoleRemoval> departures;
     private final ClaimRecords records;
-    private final Inventories inventories;
+    private final VolumeInventories inventories;
     private final AtomicReference<@Nullable Indexed> withClaims = new AtomicReference<>();
     private final AtomicReference<@Nullable Indexed> withoutClaims = new AtomicReference<>();
 
@@ -57,7 +57,7 @@ public final class ClusterReader {
             ObjectIndex<?> volumes,
             ObjectIndex<?> claims,
             Object records,
-            Map<HostId, Inventories.Inventory> reported) {}
+            Map<HostId, VolumeInventories.Inventory> reported) {}
 
     private record Indexed(Origin origin, VolumeIndex volumes) {}
 
@@ -68,7 +68,7 @@ public final class ClusterReader {
             @Reference Settings settings,
             @Reference SnapshotCatalog catalog,
             @Reference ClaimRecords records,
-            @Reference Inventories inventories) {
+            @Reference VolumeInventories inventories) {
         this.kubernetes = kubernetes;
         this.group = group;
         this.settings = settings;
@@ -127,7 +127,7 @@ public final class ClusterReader {
         List<HasMetadata> objects =
                 new ArrayList<>(ApiCalls.list(api.persistentVolumeClaims().inAnyNamespace(), claim -> true));
         objects.addAll(ApiCalls.list(api.persistentVolumes(), volume -> !PersistentVolumes.isForeign(volume)));
-        Map<HostId, Inventories.Inventory> reported = inventories.all(); // never newer than the records
+        Map<HostId, VolumeInventories.Inventory> reported = inventories.all(); // never newer than the records
         return with(VolumeIndexer.index(records.all(), reported, ClusterState.of(objects)));
     }
 

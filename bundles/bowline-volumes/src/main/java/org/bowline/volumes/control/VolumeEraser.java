@@ -26,12 +26,12 @@ import org.bowline.volumes.node.VolumeHosts;
 import org.bowline.volumes.state.ClaimRecord;
 import org.bowline.volumes.state.ClaimRecords;
 import org.bowline.volumes.state.Copies;
-import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.state.VolumeInventories;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -57,7 +57,7 @@ public final class VolumeEraser {
     private final KubernetesAccess kubernetes;
     private final Group group;
     private final ClaimRecords records;
-    private final Inventories inventories;
+    private final VolumeInventories inventories;
     private final Jobs jobs;
     private final VolumeHosts hosts;
     private final SnapshotCatalog catalog;
@@ -68,7 +68,7 @@ public final class VolumeEraser {
             @Reference KubernetesAccess kubernetes,
             @Reference Group group,
             @Reference ClaimRecords records,
-            @Reference Inventories inventories,
+            @Reference VolumeInventories inventories,
             @Reference Jobs jobs,
             @Reference VolumeHosts hosts,
             @Reference SnapshotCatalog catalog,

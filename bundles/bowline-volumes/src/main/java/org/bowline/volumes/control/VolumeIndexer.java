@@ -13,10 +13,10 @@ import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.ClaimRecord;
-import org.bowline.volumes.state.Inventories.Inventory;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.StoredVolume;
 import org.bowline.volumes.state.StoredVolume.Stage;
+import org.bowline.volumes.state.VolumeInventories.Inventory;
 
 /** Combines the records, the hosts' inventories and the claims into one list. {@link #index} is a pure function. */
 final class VolumeIndexer {

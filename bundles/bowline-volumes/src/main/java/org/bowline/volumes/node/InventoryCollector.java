@@ -12,8 +12,8 @@ import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.thread.ReconcileLoop;
-import org.bowline.volumes.state.Inventories;
-import org.bowline.volumes.state.Inventories.Inventory;
+import org.bowline.volumes.state.VolumeInventories;
+import org.bowline.volumes.state.VolumeInventories.Inventory;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -39,7 +39,7 @@ public final class InventoryCollector {
     private final Group group;
     private final Presence presence;
     private final VolumeHosts hosts;
-    private final Inventories inventories;
+    private final VolumeInventories inventories;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-volumes-collect", this::round);
     private final HostWorkers workers = new HostWorkers("bowline-volumes-list", loop::wake);
     private final Map<HostId, Long> dueAt = new ConcurrentHashMap<>(); // nanoTime
@@ -54,7 +54,7 @@ public final class InventoryCollector {
             @Reference Group group,
             @Reference Presence presence,
             @Reference VolumeHosts hosts,
-            @Reference Inventories inventories) {
+            @Reference VolumeInventories inventories) {
         this.group = group;
         this.presence = presence;
         this.hosts = hosts;

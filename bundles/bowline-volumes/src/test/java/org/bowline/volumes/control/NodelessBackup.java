@@ -22,7 +22,7 @@ import org.bowline.base.thread.NamedThreads;
 import org.bowline.testkit.safety.DataHistory;
 import org.bowline.volumes.SnapshotBackupPart;
 
-/** Stands in for the backup module: it saves a site, destroys it, and restores it on one empty host. */
+/** Simulates the backup module: it saves a site, destroys it, and restores it on one empty host. */
 record NodelessBackup(NodelessSite site) {
     private static final Duration BLOCKING_LIMIT = Duration.ofSeconds(5);
 

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A StatefulSet with one pod that appends rows to a file. It stands in for the set's controller, the scheduler and the
+ * A StatefulSet with one pod that appends rows to a file. It simulates the set's controller, the scheduler and the
  * kubelets, and knows only what they would: a pod mounts the path in its PersistentVolume once, and then keeps that
  * directory. Thread-safe.
  */

@@ -35,8 +35,8 @@ import org.bowline.testkit.safety.SafetyTarget;
 import org.bowline.volumes.TestSite;
 
 /**
- * Three hosts with an in-memory group and one real API server. It stands in for the group and cluster modules, and
- * derives the quorums from the hosts' faults. Only one thread may change it.
+ * Three hosts with an in-memory group and one real API server. It simulates the group and cluster modules, and derives
+ * the quorums from the hosts' faults. Only one thread may change it.
  */
 final class NodelessSite implements AutoCloseable {
     private static final int HOSTS = SafetyTarget.HOSTS;
@@ -227,7 +227,7 @@ final class NodelessSite implements AutoCloseable {
 
     /** Starts a new generation of the group, which all hosts follow. */
     void foundGroup(NodelessHost leader) throws IOException {
-        // Nobody can take over from itself, so a host that does not exist stands in for the lost voters.
+        // Nobody can take over from itself, so a host that does not exist represents the lost voters.
         group().setDesiredVoters(Set.of(leader.id, new TestIdentity().id()));
         leader.group.loseLeader(LOST);
         Takeover takeover = leader.group.takeOver(Actor.SYSTEM);

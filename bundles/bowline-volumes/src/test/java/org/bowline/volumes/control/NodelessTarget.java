@@ -26,9 +26,9 @@ import org.bowline.api.plan.Plan;
 import org.bowline.api.settings.Settings;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.testkit.safety.Action;
 import org.bowline.testkit.safety.Choices;
 import org.bowline.testkit.safety.DataHistory;
+import org.bowline.testkit.safety.SafetyAction;
 import org.bowline.testkit.safety.SafetyTarget;
 import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.VolumeMonitor;
@@ -71,7 +71,7 @@ final class NodelessTarget implements SafetyTarget {
     }
 
     @Override
-    public void perform(Action action, RandomGenerator random, DataHistory history) throws IOException {
+    public void perform(SafetyAction action, RandomGenerator random, DataHistory history) throws IOException {
         Choices choices = new Choices(random, history);
         switch (action) {
             case POWER_CUT_ONE -> site.powerOff(List.of(pick(choices, host -> host.powered)));

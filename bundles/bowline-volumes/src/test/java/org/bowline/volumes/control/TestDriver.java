@@ -18,7 +18,7 @@ import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.TestSite;
 
-/** Stands in for the Kubernetes driver of all hosts, with a real API server. */
+/** Simulates the Kubernetes driver of all hosts, with a real API server. */
 final class TestDriver {
     final Set<HostId> lost = ConcurrentHashMap.newKeySet();
 

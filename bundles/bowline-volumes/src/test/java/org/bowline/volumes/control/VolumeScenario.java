@@ -37,12 +37,12 @@ import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.node.VolumeHosts;
 import org.bowline.volumes.state.ClaimRecords;
-import org.bowline.volumes.state.Inventories;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.VolumeInventories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -87,7 +87,7 @@ abstract class VolumeScenario {
         final VolumeMonitor monitor;
         final LocalVolumes local;
         final ClaimRecords records;
-        final Inventories inventories;
+        final VolumeInventories inventories;
         final VolumeHosts hosts;
         final ClaimBinder binder;
         final VolumeEraser eraser;
@@ -101,7 +101,7 @@ abstract class VolumeScenario {
             audit = new MemoryAudit(id);
             local = new LocalVolumes(directory.resolve(agent.name + "-volumes"));
             records = new ClaimRecords(agent.group);
-            inventories = new Inventories(agent.group);
+            inventories = new VolumeInventories(agent.group);
             NodeTasks tasks =
                     new NodeTasks(agent.group, agent.peers, kubernetes, catalog, agent.store, agent.replicator, local);
             resources.push(tasks::close);

@@ -3,7 +3,7 @@ package org.bowline.testkit.safety;
 import java.util.EnumSet;
 
 /** A fault, or an operation that touches data. Its effect lasts until {@link SafetyTarget#repair}. */
-public enum Action {
+public enum SafetyAction {
     POWER_CUT_ONE,
     POWER_CUT_TWO,
     /** All hosts lose their power, and start again at once. */

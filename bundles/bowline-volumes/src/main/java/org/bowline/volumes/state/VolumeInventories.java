@@ -17,8 +17,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /** The hosts' last reports about their volumes. They are in the group's state, so they outlast a host. Thread-safe. */
-@Component(service = Inventories.class)
-public final class Inventories {
+@Component(service = VolumeInventories.class)
+public final class VolumeInventories {
     /** The volumes of one host, sorted by id. */
     public record Inventory(List<StoredVolume> volumes) {
         public static final Inventory EMPTY = new Inventory(List.of());
@@ -36,7 +36,7 @@ public final class Inventories {
     private final Slice<Inventory> slice;
 
     @Activate
-    public Inventories(@Reference Group group) {
+    public VolumeInventories(@Reference Group group) {
         this.group = group;
         slice = group.slice("volumes", Inventory.class);
     }
