@@ -52,6 +52,10 @@ public class ModuleReplacementSlowIT {
      */
     private static final Set<String> EXCLUDED = Set.of("bowline-installer", "bowline-spi", "bowline-transport-ssh");
 
+    /** Another module imports the API of each of these, so they can be replaced but not uninstalled. */
+    private static final Set<String> IMPORTED =
+            Set.of("bowline-registry", "bowline-kubernetes-client", "bowline-driver-kubernetes", "bowline-volumes");
+
     private static final int SATISFIED = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
 
     @Inject
@@ -85,9 +89,8 @@ public class ModuleReplacementSlowIT {
     @Test
     public void eachFeatureIsRemovedAndRestoredAlone() throws Exception {
         for (String feature : modules()) {
-            if (List.of("bowline-registry", "bowline-kubernetes-client", "bowline-driver-kubernetes")
-                    .contains(feature)) {
-                continue; // another module imports its API, so it can be replaced but not uninstalled
+            if (IMPORTED.contains(feature)) {
+                continue;
             }
             Map<String, String> others = othersThan(feature);
 
