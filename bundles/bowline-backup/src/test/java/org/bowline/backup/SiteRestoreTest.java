@@ -72,7 +72,7 @@ class SiteRestoreTest {
         restored = new Machine("restored", folder, network, world);
         group = restored.group;
         Cluster.Node node = new Cluster.Node(
-                lost.identity.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0, "lost", 1);
+                lost.identity.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0, "lost", 1, false);
         lost.group.commit(Commit.of(
                 Actor.SYSTEM, new Change.Admit(group.view().members().get(0)), cluster(List.of(node), OLD_IP)));
         group.follow(lost.group.invitation(restored.identity.id()));

@@ -74,7 +74,8 @@ class ClusterUseTest {
                         "",
                         0,
                         "node",
-                        0))
+                        0,
+                        false))
                 .toList();
         Cluster cluster = new Cluster(
                 "abc",

@@ -68,7 +68,8 @@ class UnlinkableTest {
                 Cluster.Phase.RUNNING,
                 "",
                 Instant.EPOCH,
-                List.of(new Node(a.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0, "node", 0)),
+                List.of(new Node(
+                        a.id(), 1, NodeRole.CONTROL_PLANE, true, Cluster.Stage.JOINED, "", 0, "node", 0, false)),
                 UpgradeProgress.NONE,
                 Map.of());
         a.group.commit(Commit.of(

@@ -95,7 +95,16 @@ public final class TestSite implements AutoCloseable {
         for (Agent agent : agents) {
             Cluster.Stage stage = leaving.contains(agent.id) ? Cluster.Stage.LEAVING : Cluster.Stage.JOINED;
             nodes.add(new Cluster.Node(
-                    agent.id, 1, NodeRole.CONTROL_PLANE, nodes.isEmpty(), stage, "", 0, agent.name, nodes.size()));
+                    agent.id,
+                    1,
+                    NodeRole.CONTROL_PLANE,
+                    nodes.isEmpty(),
+                    stage,
+                    "",
+                    0,
+                    agent.name,
+                    nodes.size(),
+                    false));
         }
         Agent leader = agents.get(0);
         Cluster cluster = cluster("cluster-1", nodes);

@@ -128,20 +128,6 @@ public record Cluster(
             String name,
             int number,
             boolean evacuating) {
-        /** Creates a node that is not being evacuated. */
-        public Node(
-                HostId host,
-                long link,
-                NodeRole role,
-                boolean first,
-                Stage stage,
-                String why,
-                int restarts,
-                String name,
-                int number) {
-            this(host, link, role, first, stage, why, restarts, name, number, false);
-        }
-
         /** Returns a copy that is leaving, with or without an evacuation. */
         public Node leaving(boolean evacuate) {
             return new Node(host, link, role, first, Stage.LEAVING, "", restarts, name, number, evacuate);

@@ -59,6 +59,15 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
     private static Node initialNode(Node node, boolean first) {
         Stage stage = first ? Stage.JOINING : Stage.WAITING;
         return new Node(
-                node.host(), node.link(), node.role(), first, stage, "", node.restarts(), node.name(), node.number());
+                node.host(),
+                node.link(),
+                node.role(),
+                first,
+                stage,
+                "",
+                node.restarts(),
+                node.name(),
+                node.number(),
+                false);
     }
 }

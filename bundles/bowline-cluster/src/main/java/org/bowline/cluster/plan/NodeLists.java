@@ -49,7 +49,16 @@ final class NodeLists {
             names.add(name);
             long link = view.member(host).map(Member::link).orElse(0L);
             nodes.add(new Node(
-                    host, link, Objects.requireNonNull(roles.get(host)), false, Stage.WAITING, "", 0, name, number));
+                    host,
+                    link,
+                    Objects.requireNonNull(roles.get(host)),
+                    false,
+                    Stage.WAITING,
+                    "",
+                    0,
+                    name,
+                    number,
+                    false));
         }
         return nodes;
     }

@@ -57,7 +57,8 @@ class ClusterSecretsTest {
                 Cluster.Phase.RUNNING,
                 secrets(new byte[0]).create(ID),
                 Instant.EPOCH,
-                List.of(new Cluster.Node(node, 1, NodeRole.WORKER, false, Cluster.Stage.JOINED, "", 0, "node", 0)),
+                List.of(new Cluster.Node(
+                        node, 1, NodeRole.WORKER, false, Cluster.Stage.JOINED, "", 0, "node", 0, false)),
                 UpgradeProgress.NONE,
                 Map.of());
         group.commit(Commit.of(Actor.SYSTEM, slices.put(cluster)));

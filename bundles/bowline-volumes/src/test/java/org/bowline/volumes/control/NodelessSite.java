@@ -191,7 +191,16 @@ final class NodelessSite implements AutoCloseable {
         for (NodelessHost node : nodes) {
             Cluster.Stage stage = leaving.contains(node) ? Cluster.Stage.LEAVING : Cluster.Stage.JOINED;
             stored.add(new Cluster.Node(
-                    node.id, 1, NodeRole.CONTROL_PLANE, stored.isEmpty(), stage, "", 0, node.name, stored.size()));
+                    node.id,
+                    1,
+                    NodeRole.CONTROL_PLANE,
+                    stored.isEmpty(),
+                    stage,
+                    "",
+                    0,
+                    node.name,
+                    stored.size(),
+                    false));
         }
         commit(List.of(clusterId()
                 .map(id -> slice.put(Cluster.KEY, TestSite.cluster(id, stored)))

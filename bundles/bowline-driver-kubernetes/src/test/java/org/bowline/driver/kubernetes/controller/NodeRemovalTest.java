@@ -22,7 +22,7 @@ class NodeRemovalTest {
 
     private boolean waits(Peer leaving, NodeRole roleOfThird, Cluster.Stage stageOfThird) throws IOException {
         Cluster.Node third = new Cluster.Node(
-                THIRD.host(), 1, roleOfThird, false, stageOfThird, "", 0, THIRD.name(), THIRD.number());
+                THIRD.host(), 1, roleOfThird, false, stageOfThird, "", 0, THIRD.name(), THIRD.number(), false);
         return NodeRemoval.waitsForReplacement(
                 leaving,
                 List.of(third),

@@ -106,7 +106,8 @@ public final class TestCluster {
                         "",
                         0,
                         node.name(),
-                        node.number()))
+                        node.number(),
+                        false))
                 .toList();
         return new Cluster(
                 id,

@@ -44,7 +44,8 @@ public final class TestNodes {
                         "",
                         0,
                         peer.name(),
-                        peer.number()))
+                        peer.number(),
+                        false))
                 .toList();
         return NodeSpec.of(
                 new Assignment(
