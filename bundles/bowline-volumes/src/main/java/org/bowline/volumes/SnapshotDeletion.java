@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Plan;
+import org.bowline.volumes.control.ClusterVolumes;
+import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotIndex;
@@ -18,8 +20,9 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
      *
      * @throws RefusedException {@code NOT_FOUND} unless the namespace has a snapshot with each name
      */
-    static SnapshotDeletion of(SnapshotIndex index, Copies copies, String namespace, List<String> names)
-            throws RefusedException {
+    static SnapshotDeletion of(ClusterVolumes cluster, String namespace, List<String> names) throws RefusedException {
+        SnapshotIndex index = cluster.snapshots();
+        Copies copies = cluster.copies();
         List<Snapshot> deleted = index.inNamespace(namespace).stream()
                 .filter(snapshot -> names.contains(snapshot.name()))
                 .toList();
@@ -49,7 +52,21 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
                 warnOfVolumesWithoutSnapshots(plan, claim, deleted, remaining);
             }
         }
+        warnOfRetakenSnapshots(plan, cluster, namespace, Set.copyOf(deleted));
         return new SnapshotDeletion(deleted, plan.build());
+    }
+
+    private static void warnOfRetakenSnapshots(
+            Plan.Builder plan, ClusterVolumes before, String namespace, Set<Snapshot> deleted) {
+        ClusterVolumes after = before.with(new SnapshotIndex(before.snapshots().find(one -> !deleted.contains(one))));
+        for (Volume volume : before.volumes().in(namespace)) {
+            if (!before.needsLastSnapshot(volume) && after.needsLastSnapshot(volume)) {
+                Snapshot.Source source = volume.source();
+                plan.warning(
+                        "A volume of %s still exists on %s, so its last snapshot is taken again. To free the space, first run volume:delete %s"
+                                .formatted(source.claim(), before.name(source.host()), source.volume()));
+            }
+        }
     }
 
     /** The snapshots of a claim's other volumes may contain entirely different data. */

@@ -133,6 +133,6 @@ public final class Snapshots {
 
     private SnapshotDeletion deletion(String namespace, List<String> names) throws RefusedException {
         jobs.requireIdle(namespace);
-        return SnapshotDeletion.of(catalog.index(), catalog.copies(), namespace, names);
+        return SnapshotDeletion.of(reader.withoutCluster(), namespace, names);
     }
 }

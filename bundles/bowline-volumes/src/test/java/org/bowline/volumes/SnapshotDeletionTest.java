@@ -8,6 +8,7 @@ import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
 import java.util.List;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Plan;
+import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.state.Snapshot;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +16,7 @@ class SnapshotDeletionTest {
     private final TestCluster cluster = new TestCluster();
 
     private Plan plan() throws RefusedException {
-        return SnapshotDeletion.of(cluster.view().snapshots(), cluster.view().copies(), "shop", List.of("1m"))
-                .plan();
+        return SnapshotDeletion.of(cluster.view(), "shop", List.of("1m")).plan();
     }
 
     @Test
@@ -67,5 +67,16 @@ class SnapshotDeletionTest {
         cluster.lost.add(B);
 
         assertThat(plan().fingerprint()).isNotEqualTo(confirmed.fingerprint());
+    }
+
+    @Test
+    void warnsThatTheLastSnapshotIsTakenAgainWhileItsVolumeExists() throws RefusedException {
+        Snapshot.Source old = cluster.addVolume("shop/data", B, Use.REPLACED);
+        cluster.add(old, MANUAL, 2, B);
+        cluster.add(old, Snapshot.Trigger.RELEASED, 1, B);
+        assertThat(plan().warnings()).singleElement().asString().contains("volume:delete " + old.volume());
+
+        cluster.volumes.removeIf(volume -> volume.source().equals(old));
+        assertThat(plan().warnings()).isEmpty();
     }
 }

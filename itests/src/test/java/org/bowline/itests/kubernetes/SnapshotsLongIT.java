@@ -2,6 +2,7 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -213,11 +214,21 @@ class SnapshotsLongIT extends ApplicationScenario {
         snapshot("guestbook");
         onVolume("rm -r many");
         kubectl("delete namespace files");
+        eventually(() -> eraseVolumes("files")); // refused until the kubelet has unmounted them
         shell(0, "volume:snapshot-delete files --all -y");
         eventually(() -> assertThat(
                         Long.parseLong(site.on(edge(1), "du -sm %s/data/snapshots | cut -f1".formatted(edge(1).base()))
                                 .strip()))
                 .isLessThan(200));
+    }
+
+    private void eraseVolumes(String namespace) throws Exception {
+        for (JsonNode volume : rest().get("/volumes").path("items")) {
+            String claim = volume.path("claim").asText();
+            if (claim.startsWith(namespace + "/")) {
+                shell(0, "volume:delete " + volume.path("volume").asText() + " --confirm " + claim);
+            }
+        }
     }
 
     @Test

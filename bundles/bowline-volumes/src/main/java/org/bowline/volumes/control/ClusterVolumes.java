@@ -10,9 +10,12 @@ import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.node.OfferRules;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotIndex;
 
 /**
@@ -43,7 +46,28 @@ public record ClusterVolumes(
                 .toList();
     }
 
-    ClusterVolumes with(SnapshotIndex newer) {
+    /** Returns whether a volume is not in use, and the schedule has yet to save its last state. */
+    public boolean needsLastSnapshot(Volume volume) {
+        if (!volume.hasFiles()) {
+            return false;
+        }
+        Source source = volume.source();
+        boolean taken = snapshots.newestIs(source, Trigger.RELEASED);
+        return switch (volume.use()) {
+            case BOUND -> false;
+            case REPLACED -> !taken;
+            case UNUSED -> !taken && !awaitsBackup(source) && !policy.excludes(source.namespace());
+            case UNRECORDED ->
+                snapshots.ofUnrecorded(source).isEmpty() && !OfferRules.hasReachedLimit(source.host(), snapshots);
+        };
+    }
+
+    /** Returns whether a volume has yet to be restored from a site backup. */
+    public boolean awaitsBackup(Source volume) {
+        return snapshots.newestIs(volume, Trigger.BACKUP);
+    }
+
+    public ClusterVolumes with(SnapshotIndex newer) {
         return new ClusterVolumes(nodes, leaving, names, volumes, newer, copies, policy);
     }
 

@@ -12,7 +12,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
-import org.bowline.volumes.node.OfferRules;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
@@ -57,7 +56,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
             }
         }
         for (Volume volume : cluster.volumes().all()) {
-            if (volume.hasFiles() && isReadable(volume) && needsLastSnapshot(volume)) {
+            if (isReadable(volume) && cluster.needsLastSnapshot(volume)) {
                 Trigger trigger = volume.use() == Use.UNRECORDED ? Trigger.RECOVERED : Trigger.RELEASED;
                 // A new volume is unused until its claim has been bound.
                 boolean mayBeBinding =
@@ -74,7 +73,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
     /** All volumes of a namespace are snapshotted as soon as one is due, so that they can be restored together. */
     private Optional<Upcoming> nextPeriodic(String namespace) {
         List<Volume> volumes = cluster.volumes().in(namespace).stream()
-                .filter(volume -> volume.isBound() && isReadable(volume) && !awaitsBackup(volume.source()))
+                .filter(volume -> volume.isBound() && isReadable(volume) && !cluster.awaitsBackup(volume.source()))
                 .toList();
         Task task = new Task(volumes.stream().map(Volume::source).toList(), Trigger.SCHEDULED);
         Optional<Duration> earliest = volumes.stream().map(this::untilDue).min(Comparator.naturalOrder());
@@ -94,26 +93,9 @@ record Schedule(ClusterVolumes cluster, Instant now) {
         return FIRST_SNAPSHOT.minus(Duration.between(volume.created(), now).abs());
     }
 
-    private boolean needsLastSnapshot(Volume volume) {
-        Source source = volume.source();
-        boolean taken = cluster.snapshots().newestIs(source, Trigger.RELEASED);
-        return switch (volume.use()) {
-            case BOUND -> false;
-            case REPLACED -> !taken;
-            case UNUSED -> !taken && !awaitsBackup(source) && !cluster.policy().excludes(source.namespace());
-            case UNRECORDED ->
-                cluster.snapshots().ofUnrecorded(source).isEmpty()
-                        && !OfferRules.hasReachedLimit(source.host(), cluster.snapshots());
-        };
-    }
-
     private boolean isReadable(Volume volume) {
         return volume.fault() == Fault.NONE
                 && cluster.copies().isReachable(volume.source().host());
-    }
-
-    private boolean awaitsBackup(Source volume) {
-        return cluster.snapshots().newestIs(volume, Trigger.BACKUP);
     }
 
     /** Returns the hosts with volumes that are lost or removed, and whose agents are unreachable. */
@@ -138,7 +120,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
             boolean restorable = volume.isBound()
                     && volume.fault() != Fault.SUPERSEDED
                     && cluster.snapshots().newest(source).isPresent();
-            if ((volume.isCurrent() && awaitsBackup(source))
+            if ((volume.isCurrent() && cluster.awaitsBackup(source))
                     || (automatic && restorable && lost.contains(source.host()))) {
                 due.add(source);
             }
