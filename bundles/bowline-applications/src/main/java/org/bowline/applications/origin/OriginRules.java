@@ -43,8 +43,8 @@ public final class OriginRules {
                     .orElseGet(revision::wasDeployed);
             // An etcd snapshot from the middle of an upgrade has the revision, but its predecessor is still deployed.
             boolean applied = revision.wasDeployed() || state.deployed() == 0;
-            if ((applied && revision.uid().equals(origin.id()))
-                    || (succeeded && revision.createdAt().isAfter(origin.created()))) {
+            boolean later = succeeded && revision.createdAt().isAfter(origin.created());
+            if (applied && (later || revision.uid().equals(origin.id()))) {
                 return false;
             }
         }

@@ -11,6 +11,7 @@ import java.util.List;
 import org.bowline.applications.Fixtures;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.volumes.api.Origin;
@@ -67,5 +68,14 @@ class OriginRulesTest {
                 .singleElement()
                 .asString()
                 .contains("lost");
+    }
+
+    @Test
+    void anUnfinishedRevisionDoesNotInheritTheSuccessOfTheLostOneWithItsNumber() {
+        Application upgraded = NEW.finish(Fixtures.succeeded(Action.UPGRADE, 1));
+        for (String status : List.of("pending-upgrade", "failed")) {
+            Stored again = new Stored(SHOP, 2, status, Instant.ofEpochSecond(200), "again", "1");
+            assertThat(isAheadOf(upgraded, again, stored(1, "deployed"))).isTrue();
+        }
     }
 }
