@@ -45,7 +45,7 @@ public interface ClusterStorage {
 
     /**
      * Describes what it means for the data if the cluster's objects return to an earlier time. Must work without a
-     * quorum.
+     * quorum. If the plan has a phrase, the user must type it in addition to the cluster's name.
      */
     Plan planRestore(Instant takenAt);
 }

@@ -1,14 +1,20 @@
 package org.bowline.applications.origin;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.bowline.api.DisplayName;
 import org.bowline.applications.helm.Releases.Stored;
+import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.state.Request;
 import org.bowline.applications.values.Values;
 import org.bowline.volumes.api.Origin;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +55,22 @@ public final class OriginRules {
             }
         }
         return !state.revisions().isEmpty() && isOf(origin, state.application().release());
+    }
+
+    /** Returns the version that Bowline had installed at a time, if a claim's data has since passed to another one. */
+    static Optional<String> otherVersionAt(Instant time, String claim, Origin origin, Application application) {
+        boolean changedSince = !origin.created().isBefore(time)
+                || application.history().stream().anyMatch(one -> one.endedAt().isAfter(time));
+        if (!changedSince || Rendered.match(application.claims(), claim).isEmpty()) {
+            return Optional.empty();
+        }
+        return application.history().stream()
+                .filter(one -> one.succeeded() && !one.endedAt().isAfter(time))
+                .findFirst()
+                .map(Finished::request)
+                .filter(request -> request.action() != Action.UNINSTALL)
+                .map(Request::version)
+                .filter(version -> !version.equals(origin.version()));
     }
 
     /**

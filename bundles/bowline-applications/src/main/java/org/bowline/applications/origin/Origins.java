@@ -1,6 +1,7 @@
 package org.bowline.applications.origin;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -221,5 +222,11 @@ public final class Origins implements VolumeUser {
                 .filter(task -> slice.get(task.release()).claimNamespaces().contains(namespace))
                 .map(Task::title)
                 .toList();
+    }
+
+    @Override
+    public Optional<String> otherVersionAt(Instant time, String claim, Origin origin) {
+        ReleaseName release = new ReleaseName(origin.namespace(), origin.application());
+        return OriginRules.otherVersionAt(time, claim, origin, slice.get(release));
     }
 }

@@ -8,11 +8,14 @@ import static org.bowline.applications.Fixtures.stored;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.bowline.applications.Fixtures;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.volumes.api.Origin;
 import org.junit.jupiter.api.Test;
@@ -77,5 +80,36 @@ class OriginRulesTest {
             Stored again = new Stored(SHOP, 2, status, Instant.ofEpochSecond(200), "again", "1");
             assertThat(isAheadOf(upgraded, again, stored(1, "deployed"))).isTrue();
         }
+    }
+
+    private static Finished ended(Action action, long second, String failure) {
+        return new Finished(Fixtures.request(action, 1), List.of(), Instant.ofEpochSecond(second), failure);
+    }
+
+    private static Optional<String> otherVersionAt(long second, Origin origin, Application application) {
+        return OriginRules.otherVersionAt(
+                Instant.ofEpochSecond(second), "shop/rows", origin, application.withClaims(Set.of("shop/rows")));
+    }
+
+    @Test
+    void anEtcdSnapshotHasTheVersionOfTheLastSuccessfulOperationBeforeIt() {
+        Origin newer = new Origin("uid-2", "shop", "shop", "2.0.0", 2, Instant.ofEpochSecond(100));
+        Application shop = NEW.finish(ended(Action.INSTALL, 10, ""));
+
+        assertThat(otherVersionAt(50, newer, shop)).contains("1.0.0");
+        assertThat(otherVersionAt(50, SECOND, shop))
+                .as("only the values differ")
+                .isEmpty();
+        assertThat(otherVersionAt(5, newer, shop)).as("not installed yet").isEmpty();
+        assertThat(otherVersionAt(105, newer, shop))
+                .as("after an upgrade with Helm")
+                .isEmpty();
+        assertThat(otherVersionAt(105, newer, shop.finish(ended(Action.UPGRADE, 110, ""))))
+                .as("during the upgrade")
+                .contains("1.0.0");
+        assertThat(otherVersionAt(50, newer, shop.finish(ended(Action.UNINSTALL, 20, ""))))
+                .isEmpty();
+        assertThat(otherVersionAt(50, newer, shop.finish(ended(Action.UNINSTALL, 20, "It failed"))))
+                .contains("1.0.0");
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -333,5 +334,17 @@ class OriginsApiIT extends ModuleFixture {
                         .getPersistentVolumeReclaimPolicy())
                 .as("the first change of the step")
                 .isEqualTo("Delete");
+    }
+
+    @Test
+    void theVersionBeforeAnUpgradeIsKnownForTheApplicationsOwnClaims() throws IOException {
+        complete(install("claims: [rows]"));
+        Instant before = slice.get(shop).last().orElseThrow().endedAt();
+        eventually(() -> assertThat(Instant.now()).isAfter(before.plusSeconds(1))); // the history has whole seconds
+        complete(upgrade(""));
+
+        assertThat(origins.otherVersionAt(before, claim, origin())).contains("1.0.0");
+        assertThat(origins.otherVersionAt(before, claim + "-copy", origin())).isEmpty();
+        assertThat(origins.otherVersionAt(Instant.now(), claim, origin())).isEmpty();
     }
 }

@@ -82,7 +82,7 @@ public final class KubernetesRoutes implements Routes {
                         .returns(201, EtcdSnapshot.class),
                 Route.of("POST", "/kubernetes/recover", Role.ADMIN, this::recover)
                         .describedAs(
-                                "Rebuilds etcd from this node's data or from one of its snapshots. The request must confirm the cluster's name.")
+                                "Rebuilds etcd from this node's data or from one of its snapshots. The request must confirm the plan's phrase, which is usually the cluster's name.")
                         .withBody(RecoveryRequest.class)
                         .withPlan()
                         .returns(202, Operation.class));

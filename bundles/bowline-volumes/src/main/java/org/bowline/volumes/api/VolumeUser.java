@@ -1,7 +1,9 @@
 package org.bowline.volumes.api;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -20,4 +22,12 @@ public interface VolumeUser {
      * @return a sentence without secrets for each difference that matters; empty if no application uses the claim
      */
     List<String> mismatches(String claim, Origin origin) throws IOException;
+
+    /**
+     * Returns the version that would run on a claim's data if etcd returned to an earlier time. Must not block, and
+     * must work without a quorum.
+     *
+     * @return empty unless that version is known to differ from the origin's
+     */
+    Optional<String> otherVersionAt(Instant time, String claim, Origin origin);
 }

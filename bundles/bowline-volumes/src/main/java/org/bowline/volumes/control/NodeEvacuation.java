@@ -80,7 +80,8 @@ public final class NodeEvacuation implements ClusterStorage {
 
     @Override
     public Plan planRestore(Instant takenAt) {
-        return OriginCheck.newerThan(takenAt, reader.recorded(), reader.origins()::of);
+        return OriginCheck.newerThan(
+                takenAt, reader.recorded(), reader.origins()::of, jobs.user().orElse(null));
     }
 
     /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */

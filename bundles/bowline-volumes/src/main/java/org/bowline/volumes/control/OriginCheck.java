@@ -2,8 +2,10 @@ package org.bowline.volumes.control;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Plan;
@@ -14,25 +16,51 @@ import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the snapshots of a restore with the applications that would run on them. Calls block on the API server. */
 record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
-    /** Names the applications whose current data belongs to a revision that an etcd snapshot lacks. */
-    static Plan newerThan(Instant takenAt, VolumeIndex volumes, Function<String, Optional<Origin>> origins) {
-        List<Origin> newer = volumes.all().stream()
-                .filter(VolumeIndex.Volume::isCurrent)
-                .flatMap(volume -> origins.apply(volume.source().volume()).stream())
-                .filter(origin -> !origin.created().isBefore(takenAt))
-                .distinct()
-                .toList();
+    /**
+     * Names the applications whose current data belongs to a revision that an etcd snapshot lacks. The plan has a
+     * phrase if one of them returns to another version.
+     *
+     * @param user null while the applications module is stopped
+     */
+    static Plan newerThan(
+            Instant takenAt,
+            VolumeIndex volumes,
+            Function<String, Optional<Origin>> origins,
+            @Nullable VolumeUser user) {
         Plan.Builder plan = Plan.titled("Applications");
-        for (Origin origin : newer) {
-            plan.basedOn(origin.id());
-            plan.warning(
-                    "%s/%s was deployed after the snapshot. If the snapshot has an earlier revision, that starts on the newer data and may damage it. If you can, run volume:snapshot %s first. Afterwards, deploy %s again"
-                            .formatted(origin.namespace(), origin.describe(), origin.namespace(), origin.version()));
+        Set<String> warnings = new LinkedHashSet<>();
+        for (VolumeIndex.Volume volume : volumes.all()) {
+            Origin origin = origins.apply(volume.source().volume()).orElse(null);
+            if (origin == null || !volume.isCurrent()) {
+                continue;
+            }
+            String claim = volume.source().claim();
+            Optional<String> other = user == null ? Optional.empty() : user.otherVersionAt(takenAt, claim, origin);
+            if (other.isPresent()) {
+                plan.phrase("with-other-versions");
+                plan.change(
+                        claim,
+                        "keeps the data of %s, but version %s starts on it".formatted(origin.describe(), other.get()));
+                warnings.add("Version %s of %s/%s may damage the data. Prefer a newer etcd snapshot. %s"
+                        .formatted(other.get(), origin.namespace(), origin.application(), precautions(origin)));
+            } else if (!origin.created().isBefore(takenAt)) {
+                plan.basedOn(origin.id());
+                warnings.add(
+                        "%s/%s was deployed after the snapshot. If the snapshot has an earlier revision, that starts on the newer data and may damage it. %s"
+                                .formatted(origin.namespace(), origin.describe(), precautions(origin)));
+            }
         }
+        warnings.forEach(plan::warning);
         return plan.build();
+    }
+
+    private static String precautions(Origin origin) {
+        return "If you can, run volume:snapshot %s first. Afterwards, deploy %s again"
+                .formatted(origin.namespace(), origin.version());
     }
 
     /** Adds the origins and their differences to a job's plan. */

@@ -27,7 +27,7 @@ class OriginCheckTest {
                 cluster.addVolume("shop/stock", A, Use.REPLACED).volume(), origin("stock", 300));
 
         Plan plan = OriginCheck.newerThan(
-                Instant.ofEpochSecond(100), cluster.view().volumes(), id -> Optional.ofNullable(origins.get(id)));
+                Instant.ofEpochSecond(100), cluster.view().volumes(), id -> Optional.ofNullable(origins.get(id)), null);
 
         assertThat(plan.warnings()).singleElement().asString().contains("shop/till 2.0.0");
     }

@@ -37,6 +37,11 @@ class VolumeUserApiIT extends VolumeScenario {
             public List<String> mismatches(String claim, Origin origin) {
                 return origin.equals(installed) ? List.of() : List.of("Another version");
             }
+
+            @Override
+            public Optional<String> otherVersionAt(Instant time, String claim, Origin origin) {
+                return origin.equals(FIRST) ? Optional.empty() : Optional.of(FIRST.version());
+            }
         }));
         deploy(FIRST);
         snapshot("monday");
@@ -92,5 +97,18 @@ class VolumeUserApiIT extends VolumeScenario {
         a.startRunner();
         assertThat(a.service.restore("app-1", namespace, "monday", own.targets(), USER, () -> {}))
                 .isEmpty();
+    }
+
+    @Test
+    void anEtcdRestoreToAnotherVersionNeedsItsOwnPhrase() throws IOException {
+        NodeEvacuation storage = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        assertThat(storage.planRestore(Instant.EPOCH).phrase()).isEmpty();
+
+        deploy(SECOND);
+
+        Plan plan = storage.planRestore(Instant.EPOCH);
+        assertThat(plan.phrase()).isEqualTo("with-other-versions");
+        assertThat(plan.changes()).singleElement().asString().contains(original.claim(), "1.0.0", "2.0.0");
+        assertThat(plan.refused()).isEmpty();
     }
 }

@@ -93,7 +93,7 @@ public final class Recoveries extends OperationLog<RecoveryJob> {
     /**
      * Starts a recovery, which continues in the background.
      *
-     * @param confirmation the cluster's name
+     * @param confirmation the plan's phrase
      * @throws RefusedException the plan's refusal, {@code PLAN_CHANGED} or {@code not-confirmed}
      */
     public Operation recover(String snapshot, String confirmation, Approval approval, Actor actor) throws IOException {
@@ -121,7 +121,8 @@ public final class Recoveries extends OperationLog<RecoveryJob> {
         Plan plan = RecoveryRules.plan(job, state, running(SUBJECT).isPresent(), storages);
         approval.check(plan);
         if (!plan.phrase().equals(confirmation)) {
-            throw new RefusedException(KubernetesRefusals.NOT_CONFIRMED, "The cluster is " + plan.phrase());
+            throw new RefusedException(
+                    KubernetesRefusals.NOT_CONFIRMED, "Read the plan, and confirm it with " + plan.phrase());
         }
         String id = "recovery-"
                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());

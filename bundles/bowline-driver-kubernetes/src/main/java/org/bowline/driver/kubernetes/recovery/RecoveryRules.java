@@ -69,7 +69,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                             "Applications return to the versions and values of the snapshot, but keep their current data")
                     .stays("Each claim keeps its current volume, even if it was moved or restored after the snapshot")
                     .stays("The volumes of claims that were created after the snapshot are kept as unused");
-            describeData(plan, seed.snapshots().get(job.snapshot()), storages);
+            describeData(plan, spec.assignment().name(), seed.snapshots().get(job.snapshot()), storages);
         }
         if (spec.controlPlane().size() > 1) {
             plan.change(
@@ -85,14 +85,19 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         return plan.build();
     }
 
-    private static void describeData(Plan.Builder plan, @Nullable Instant takenAt, List<ClusterStorage> storages) {
+    private static void describeData(
+            Plan.Builder plan, String cluster, @Nullable Instant takenAt, List<ClusterStorage> storages) {
         Optional<ClusterStorage> storage = storages.stream()
                 .filter(one -> one.driver().equals("kubernetes"))
                 .findFirst();
         if (storage.isEmpty()) {
             plan.warning("The volumes module is not running, so the applications with newer data are not listed");
         } else if (takenAt != null) {
-            plan.include(storage.get().planRestore(takenAt));
+            Plan data = storage.get().planRestore(takenAt);
+            plan.include(data);
+            if (!data.phrase().isEmpty()) { // so that neither a script nor habit accepts the risk
+                plan.phrase(cluster + "-" + data.phrase());
+            }
         }
     }
 

@@ -256,7 +256,9 @@ public final class KubernetesCommands {
         @Option(name = "--dry-run", description = "Shows the plan without changing anything.")
         boolean dry;
 
-        @Option(name = "--confirm", description = "The cluster's name. Skips the prompt.")
+        @Option(
+                name = "--confirm",
+                description = "The cluster's name, or the phrase that the plan requires. Skips the prompt.")
         @Nullable
         String confirm;
 

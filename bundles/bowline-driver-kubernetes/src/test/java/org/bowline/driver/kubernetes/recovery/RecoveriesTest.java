@@ -370,4 +370,18 @@ class RecoveriesTest {
 
         assertThat(requests.latest(TestCluster.ID).map(Recovery::restoreEpoch)).contains(restore);
     }
+
+    @Test
+    void theClustersNameDoesNotConfirmARiskToTheData() throws IOException {
+        recoveries.storages = List.of(TestServices.proxy(
+                ClusterStorage.class,
+                (self, method, arguments) -> method.getName().equals("driver")
+                        ? "kubernetes"
+                        : Plan.titled("").phrase("at-risk").build()));
+
+        assertThat(recoveries.plan("").phrase()).isEqualTo("plant");
+        assertRefused("not-confirmed", "plant", Approval.ANY);
+        recoveries.recover(SNAPSHOT, "plant-at-risk", Approval.ANY, Actor.SYSTEM);
+        assertThat(recoveries.all()).hasSize(1);
+    }
 }
