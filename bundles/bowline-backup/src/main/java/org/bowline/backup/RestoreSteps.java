@@ -99,7 +99,8 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
             pairing.forget(host, Approval.ANY, run.actor());
             attempt.await(() -> !state.remaining(group.view()).contains(host));
         } else {
-            if (node.get().stage() != Cluster.Stage.LEAVING) {
+            // An evacuation waits for its host until the node is removed again.
+            if (node.get().stage() != Cluster.Stage.LEAVING || node.get().evacuating()) {
                 clusters.change(new ClusterChange.Remove(host), run.actor());
             }
             attempt.await(() -> node(host).isEmpty() || hasSurvivor(state));

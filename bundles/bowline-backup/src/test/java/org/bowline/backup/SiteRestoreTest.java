@@ -34,6 +34,7 @@ import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.operation.StepAttempt;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.LoopbackNetwork;
@@ -81,6 +82,26 @@ class SiteRestoreTest {
         volumes = restored.host.data().resolve("volumes");
         Presence presence = new MemoryPresence(board, restored.identity.id(), "boot");
         steps = new RestoreSteps(restored.host.data(), group, presence, pairing(), clusters());
+    }
+
+    @Test
+    void aNodeThatWasBeingEvacuatedIsRemovedWithoutItsVolumes() throws IOException {
+        stage();
+        runUntil(steps, run -> run.state().phase() == Phase.REMOVING_HOSTS);
+        Cluster.Node node = new Cluster.Node(
+                lost.identity.id(), 1, NodeRole.WORKER, false, Cluster.Stage.LEAVING, "", 0, "lost", 1, true);
+        group.commit(Commit.of(Actor.SYSTEM, cluster(List.of(node), OLD_IP)));
+
+        steps.perform(restored.restores().all().get(0), new StepAttempt() {
+            private int checks;
+
+            @Override
+            public void check() {
+                assertThat(++checks).as("checks while waiting").isLessThan(10);
+            }
+        });
+
+        assertThat(changes).containsExactly(new ClusterChange.Remove(lost.identity.id()));
     }
 
     @Test
