@@ -1,6 +1,7 @@
 package org.bowline.cluster;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,6 +20,7 @@ final class ClusterHistory {
     private static final int MAX_PAST_OPERATIONS = 5;
 
     private final Clock clock;
+    private final Instant started;
 
     // All guarded by this.
     private final Deque<Operation> past = new ArrayDeque<>(); // newest first
@@ -29,6 +31,7 @@ final class ClusterHistory {
 
     ClusterHistory(Clock clock) {
         this.clock = clock;
+        this.started = clock.instant();
     }
 
     /** Records the current state of the cluster and returns all operations, newest first. */
@@ -61,7 +64,7 @@ final class ClusterHistory {
             if (past.size() > MAX_PAST_OPERATIONS) {
                 past.removeLast();
             }
-            progress = cluster.map(running -> new ClusterProgress(clock, running));
+            progress = cluster.map(running -> new ClusterProgress(clock, running, started));
         }
         current = progress.map(tracker -> tracker.update(view));
     }

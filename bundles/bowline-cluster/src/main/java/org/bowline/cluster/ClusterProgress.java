@@ -37,16 +37,18 @@ final class ClusterProgress {
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
-    private String verb = "Create";
+    private String verb;
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
 
-    ClusterProgress(Clock clock, Details cluster) {
+    /** @param watchedSince when this module started; it does not know which changes have finished before that */
+    ClusterProgress(Clock clock, Details cluster, Instant watchedSince) {
         this.clock = clock;
         this.id = cluster.id();
         this.name = cluster.name();
         this.created = cluster.since();
         this.since = created;
+        this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : "Create";
     }
 
     /**

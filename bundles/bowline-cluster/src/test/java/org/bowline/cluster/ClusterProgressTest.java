@@ -50,7 +50,7 @@ class ClusterProgressTest extends FiveHosts {
         e.stop();
         e.start();
 
-        soon(() -> assertThat(ended(e)).isEqualTo("Create cluster edge: a b d"));
+        soon(() -> assertThat(ended(e)).isEqualTo("Earlier changes to cluster edge: a b d"));
         Operation now = e.clusters().operations().get(0);
         assertThat(now.ended()).hasValue(now.since());
     }
