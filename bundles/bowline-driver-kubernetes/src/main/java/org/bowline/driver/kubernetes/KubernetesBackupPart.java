@@ -115,7 +115,8 @@ public final class KubernetesBackupPart implements BackupPart {
         new StateFile(paths.keys()).write(Files.readAllBytes(directory.resolve(KEYS)));
         if (Files.exists(directory.resolve(POD_ADDRESS))) {
             Files.createDirectories(paths.lastPodAddress().getParent());
-            Files.move(directory.resolve(POD_ADDRESS), paths.lastPodAddress(), StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(paths.lastPodAddress(), Files.readAllBytes(directory.resolve(POD_ADDRESS)));
+            Files.delete(directory.resolve(POD_ADDRESS));
         }
         Path snapshot = new EtcdSnapshots(paths).file(RESTORED_SNAPSHOT);
         Files.createDirectories(snapshot.getParent());
