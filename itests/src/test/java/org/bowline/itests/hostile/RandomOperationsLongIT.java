@@ -97,7 +97,7 @@ class RandomOperationsLongIT {
 
     private void ownDisk(Path base) throws Exception {
         if (System.getProperty("user.name").equals("root")) {
-            run("mount", "-t", "tmpfs", "-o", "size=600m", "tmpfs", base.toString());
+            run("mount", "-t", "tmpfs", "-o", "size=720m", "tmpfs", base.toString());
             disks.add(base);
         }
     }

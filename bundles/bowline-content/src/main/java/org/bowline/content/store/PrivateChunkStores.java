@@ -21,8 +21,7 @@ public final class PrivateChunkStores implements ChunkStore.Factory {
 
     @Override
     public ChunkStore open(Path directory, LongSupplier quota) throws IOException {
-        StoreCapacity capacity =
-                new StoreCapacity(Files.createDirectories(directory), quota, StoreCapacity::privateReserve);
+        StoreCapacity capacity = new StoreCapacity(Files.createDirectories(directory), quota);
         ExecutorService flusher = ThreadPools.queued("bowline-chunks-flush", 1);
         ChunkPacks packs = new ChunkPacks(directory, capacity, new SweepLock(), flusher, () -> {});
         Compactor compactor = new Compactor(packs, capacity);

@@ -5,7 +5,6 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore.Space;
@@ -13,18 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks how much more data can be stored. The store is limited by a quota, and also keeps part of the disk free. This
- * reserve is 5 % of the disk or 2 GiB, whichever is larger, but never more than a quarter of the disk. A private store
- * keeps more free, see {@link #privateReserve}.
+ * reserve is 5 % of the disk or 3 GiB, whichever is larger, but never more than three eighths of the disk. That leaves
+ * space for volumes to grow, whose pods can be stopped below 2 GiB or a quarter of the disk.
  *
  * <p>Thread-safe.
  */
 final class StoreCapacity {
 
-    private static final long MIN_RESERVE = 2L << 30; // bytes
+    private static final long MIN_RESERVE = 3L << 30; // bytes
 
     private final FileStore disk;
     private final LongSupplier quota;
-    private final LongUnaryOperator reserve;
     private volatile Runnable onFull = () -> {};
 
     // Guarded by this.
@@ -34,26 +32,17 @@ final class StoreCapacity {
 
     /** @param quota the maximum size in bytes, or 0 for no quota */
     StoreCapacity(Path root, long quota) throws IOException {
-        this(root, () -> quota == 0 ? Long.MAX_VALUE : quota, StoreCapacity::reserve);
+        this(root, () -> quota == 0 ? Long.MAX_VALUE : quota);
     }
 
-    /**
-     * @param quota returns the current maximum size in bytes
-     * @param reserve maps the size of the disk to the bytes that must stay free
-     */
-    StoreCapacity(Path root, LongSupplier quota, LongUnaryOperator reserve) throws IOException {
+    /** @param quota returns the current maximum size in bytes */
+    StoreCapacity(Path root, LongSupplier quota) throws IOException {
         disk = Files.getFileStore(root);
         this.quota = quota;
-        this.reserve = reserve;
     }
 
     static long reserve(long total) {
-        return Math.min(Math.max(total / 20, MIN_RESERVE), total / 4);
-    }
-
-    /** Snapshots must leave space for volumes to grow, whose pods can be stopped below {@link #MIN_RESERVE}. */
-    static long privateReserve(long total) {
-        return Math.max(total / 20, Math.min(MIN_RESERVE, total / 4) * 3 / 2);
+        return Math.min(Math.max(total / 20, MIN_RESERVE), total / 8 * 3);
     }
 
     /** Sets the callback that runs whenever content does not fit. It must not block. */
@@ -120,7 +109,7 @@ final class StoreCapacity {
     }
 
     synchronized Space space() throws IOException {
-        long onDisk = disk.getUsableSpace() - reserve.applyAsLong(disk.getTotalSpace());
+        long onDisk = disk.getUsableSpace() - reserve(disk.getTotalSpace());
         long stored = Math.max(0, used);
         long limit = quota.getAsLong();
         return new Space(stored, limit, Math.max(0, Math.min(onDisk, limit - stored)));

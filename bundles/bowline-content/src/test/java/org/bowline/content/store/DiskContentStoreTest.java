@@ -325,11 +325,9 @@ class DiskContentStoreTest {
     }
 
     @Test
-    void theReserveOfASmallDiskIsAQuarterOfIt() {
-        assertThat(StoreCapacity.reserve(1L << 30)).isEqualTo(256L << 20);
-        assertThat(StoreCapacity.reserve(20L << 30)).isEqualTo(2L << 30);
+    void theReserveExceedsTheLevelAtWhichVolumesAreStopped() {
         assertThat(StoreCapacity.reserve(1L << 40)).isEqualTo((1L << 40) / 20);
-        assertThat(StoreCapacity.privateReserve(1L << 30)).isEqualTo(384L << 20);
-        assertThat(StoreCapacity.privateReserve(20L << 30)).isEqualTo(3L << 30);
+        assertThat(StoreCapacity.reserve(1L << 30)).isEqualTo(384L << 20);
+        assertThat(StoreCapacity.reserve(20L << 30)).isEqualTo(3L << 30);
     }
 }
