@@ -1,13 +1,16 @@
 package org.bowline.applications.status;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.DisplayName;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.status.Cause.Rank;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.api.Volumes.Volume;
 
 /**
@@ -53,7 +56,27 @@ record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volu
                 .filter(volume -> claims.contains(volume.claim()))
                 .flatMap(volume -> missingHost(volume, pod).stream())
                 .findFirst()
+                .or(() -> unprovisioned(pod))
                 .or(() -> own);
+    }
+
+    private Optional<Cause> unprovisioned(PodState pod) {
+        String namespace = pod.pod().getMetadata().getNamespace();
+        Set<String> mounted = ClaimRefs.mountedBy(pod.pod());
+        for (PersistentVolumeClaim claim : objects.claims().in(namespace)) {
+            String name = namespace + "/" + claim.getMetadata().getName();
+            String failure = claim.getMetadata().getAnnotations().get(Volumes.LAST_FAILURE);
+            if (failure != null
+                    && mounted.contains(name)
+                    && !"Bound".equals(claim.getStatus().getPhase())) {
+                return Optional.of(new Cause(
+                        Rank.CANNOT_START,
+                        "The claim " + name + " cannot get its volume: "
+                                + DisplayName.sanitise(failure, PodDiagnosis.MAX_MESSAGE),
+                        "Check the node's disk and the agent's log. Bowline retries automatically."));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Cause> stoppedVolume(PodState pod) {

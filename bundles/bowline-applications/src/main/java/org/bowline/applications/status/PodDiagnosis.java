@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Interprets the status that Kubernetes reports for a pod. All methods are pure functions. */
 record PodDiagnosis(String name, PodStatus status) {
-    private static final int MAX_MESSAGE = 300; // characters
+    static final int MAX_MESSAGE = 300; // characters
     private static final String CHECK_LOG = "Read the container's log.";
     private static final Pattern PREEMPTION = Pattern.compile("(?s)\\.? (no new claims to deallocate, )?preemption:.*");
 

@@ -23,6 +23,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Volumes {
+    /** The annotation of a claim that gives the last reason why it got no volume. Ignore it once the claim is bound. */
+    String LAST_FAILURE = "bowline.io/last-provisioning-failure";
+
     /** Called about once a second during a wait. Throw to stop waiting; the operation continues. */
     @ConsumerType
     interface Watcher {

@@ -3,6 +3,7 @@ package org.bowline.volumes.control;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.control.BindingRules.Need;
 import org.bowline.volumes.control.PersistentVolumes.Origin;
 import org.bowline.volumes.node.HostWorkers;
@@ -208,11 +210,16 @@ public final class ClaimController {
         }
     }
 
+    /** The annotation is for the status of applications, because events are not cached. */
     private void report(PersistentVolumeClaim claim, IOException failure) {
-        String message = "Bowline cannot provide the volume, and will retry: " + SnapshotRefusals.detail(failure);
+        String reason = SnapshotRefusals.detail(failure);
+        String message = "Bowline cannot provide the volume, and will retry: " + reason;
         Event event = PersistentVolumes.provisioningFailed(claim, message, Instant.now());
         try {
             ApiCalls.run(kubernetes.api().resource(event)::serverSideApply);
+            Resource<PersistentVolumeClaim> live = kubernetes.api().resource(claim);
+            ApiCalls.run(
+                    () -> live.accept(one -> one.getMetadata().getAnnotations().put(Volumes.LAST_FAILURE, reason)));
         } catch (IOException e) {
             failure.addSuppressed(e);
         }

@@ -28,6 +28,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -108,6 +109,7 @@ record ClaimSwitch(
         ObjectMeta old = claim.getMetadata();
         Map<String, String> annotations = new TreeMap<>(old.getAnnotations());
         annotations.keySet().removeIf(key -> key.matches(BINDING_ANNOTATIONS));
+        annotations.remove(Volumes.LAST_FAILURE);
         ObjectMeta metadata = new ObjectMetaBuilder()
                 .withNamespace(old.getNamespace())
                 .withName(old.getName())

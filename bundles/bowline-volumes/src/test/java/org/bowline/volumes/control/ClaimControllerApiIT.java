@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.process.FileTree;
+import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
@@ -261,6 +262,12 @@ class ClaimControllerApiIT extends VolumeScenario {
                         api.v1().events().inNamespace(namespace).list().getItems())
                 .anyMatch(event -> event.getInvolvedObject().getName().equals("log")
                         && event.getMessage().contains(c.local.root().toString())));
+        await().untilAsserted(() -> assertThat(ClaimBinder.readClaim(api, namespace + "/log")
+                        .orElseThrow()
+                        .getMetadata()
+                        .getAnnotations()
+                        .get(Volumes.LAST_FAILURE))
+                .contains(c.local.root().toString()));
     }
 
     @Test
