@@ -67,6 +67,12 @@ public record ClusterVolumes(
         return snapshots.newestIs(volume, Trigger.BACKUP);
     }
 
+    /** Returns false while a host is still fetching or checking a snapshot of the volume. */
+    boolean hasNoIntactCopy(Source volume) {
+        return snapshots.ofVolume(volume.volume()).stream()
+                .allMatch(snapshot -> !copies.isAvailable(snapshot) && copies.isSettled(snapshot));
+    }
+
     public ClusterVolumes with(SnapshotIndex newer) {
         return new ClusterVolumes(nodes, leaving, names, volumes, newer, copies, policy);
     }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -204,6 +205,26 @@ public final class Replacements {
         Approval.ANY.check(prepared.plan());
         originCheck().requireMatch(prepared.job());
         jobs.start(Jobs.newId(), prepared.job(), Actor.SYSTEM);
+    }
+
+    /**
+     * Omits the volumes that have no intact copy, and the other volumes of their pods. If none would remain, returns
+     * all of them, so that their restore is refused with the reason.
+     */
+    List<Source> restorableFirst(String namespace, List<Source> volumes) throws IOException {
+        ClusterVolumes cluster = reader.cached();
+        List<Source> withoutCopy =
+                volumes.stream().filter(cluster::hasNoIntactCopy).toList();
+        if (withoutCopy.isEmpty()) {
+            return volumes;
+        }
+        ClaimUsers users = ClaimUsers.read(kubernetes.api(), namespace);
+        Set<String> blocked = new HashSet<>();
+        withoutCopy.forEach(volume -> blocked.addAll(users.mountedWith(volume.claim())));
+        List<Source> others = volumes.stream()
+                .filter(volume -> !blocked.contains(volume.claim()))
+                .toList();
+        return others.isEmpty() ? volumes : others;
     }
 
     /** No pod can run on a volume that waits for its backup, so a long delay would only prolong the outage. */

@@ -225,7 +225,8 @@ public final class SnapshotController {
 
     private void startRestore(String namespace, List<Source> volumes) throws IOException {
         try {
-            replacements.startAutomatically(Job.Type.RESTORE, namespace, volumes::contains);
+            List<Source> next = replacements.restorableFirst(namespace, volumes);
+            replacements.startAutomatically(Job.Type.RESTORE, namespace, next::contains);
         } catch (RefusedException e) {
             if (e.reason().is(Refusal.NOT_FOUND)) {
                 LOG.debug("The volumes of {} have already been replaced, which the cache will show", namespace);

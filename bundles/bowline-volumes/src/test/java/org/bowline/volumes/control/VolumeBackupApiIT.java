@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import org.bowline.api.content.Digest;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.json.Json;
 import org.bowline.volumes.SnapshotBackupPart;
@@ -193,5 +195,22 @@ class VolumeBackupApiIT extends VolumeScenario {
         backupPart();
         await().until(() -> Files.notExists(index));
         assertThat(a.catalog.index().all()).hasSize(250).allMatch(one -> one.trigger() == Trigger.BACKUP);
+    }
+
+    @Test
+    void aCorruptImportDelaysOnlyTheVolumesOfItsOwnPod() throws Exception {
+        Source corrupt = createVolume("corrupt");
+        Source sibling = createVolume("sibling");
+        createPod("wiki", "corrupt", "sibling");
+        Snapshot.Contents intact = snapshot("first").contents();
+        Snapshot.Contents missing =
+                new Snapshot.Contents(new Digest(Digest.PREFIX + "0".repeat(64)), Instant.now(), 1, 0);
+        a.snapshotter.record(Map.of(original, intact, sibling, intact, corrupt, missing), "backup", Trigger.BACKUP);
+
+        a.startController();
+
+        awaitSuccess();
+        assertThat(lastJob().state().claims()).containsExactly(original.claim());
+        await().until(() -> a.catalog.failure(namespace).contains(corrupt.claim()));
     }
 }
