@@ -213,4 +213,16 @@ class VolumeBackupApiIT extends VolumeScenario {
         assertThat(lastJob().state().claims()).containsExactly(original.claim());
         await().until(() -> a.catalog.failure(namespace).contains(corrupt.claim()));
     }
+
+    @Test
+    void aManualSnapshotDoesNotCancelTheRestoreFromABackup() throws Exception {
+        Source other = createVolume("other");
+        a.snapshotter.record(Map.of(original, snapshot("first").contents()), "backup", Trigger.BACKUP);
+
+        a.snapshots.take(namespace, USER);
+
+        assertThat(finish()).contains(original.claim(), "site backup");
+        assertThat(a.reader.cached().awaitsBackup(original)).isTrue();
+        assertThat(a.catalog.index().newest(other)).isPresent();
+    }
 }
