@@ -1,6 +1,7 @@
 package org.bowline.volumes.control;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -227,11 +228,13 @@ public final class SnapshotController {
         try {
             List<Source> next = replacements.restorableFirst(namespace, volumes);
             replacements.startAutomatically(Job.Type.RESTORE, namespace, next::contains);
-        } catch (RefusedException e) {
-            if (e.reason().is(Refusal.NOT_FOUND)) {
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) { // must not stop the work on other namespaces
+            if (e instanceof RefusedException refused && refused.reason().is(Refusal.NOT_FOUND)) {
                 LOG.debug("The volumes of {} have already been replaced, which the cache will show", namespace);
             } else {
-                catalog.setFailure(namespace, "The automatic restore failed. " + e.detail());
+                catalog.setFailure(namespace, "The automatic restore failed. " + SnapshotRefusals.detail(e));
             }
         }
     }

@@ -224,4 +224,32 @@ class InterferenceApiIT extends VolumeScenario {
 
         assertThat(a.jobs.unfinished()).hasSize(1);
     }
+
+    @Test
+    void anApiErrorInAnAutomaticRestoreIsReportedForItsNamespace() throws IOException {
+        var policy = api.resourceList("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: broken}
+                spec:
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: ['*']}]
+                  validations: [{expression: "object.metadata.name != 'odd'", reason: RequestEntityTooLarge}]
+                ---
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicyBinding
+                metadata: {name: broken}
+                spec: {policyName: broken, validationActions: [Deny]}""");
+        Source odd = createVolume("odd");
+        a.snapshotter.record(Map.of(odd, snapshot("first").contents()), "backup", Snapshot.Trigger.BACKUP);
+        policy.create();
+        resources.push(policy::delete);
+        await().untilAsserted(() -> assertThatIOException()
+                .isThrownBy(() -> a.replacements.prepare(request(Job.Type.RESTORE, "")))
+                .withMessageContaining("broken"));
+
+        a.startController();
+
+        await().until(() -> a.catalog.failure(namespace).contains("broken"));
+    }
 }
