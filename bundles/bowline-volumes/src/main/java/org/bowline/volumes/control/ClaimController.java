@@ -241,13 +241,27 @@ public final class ClaimController {
                     && record != null
                     && (binding.need() == Need.REBIND || ClaimSwitch.isBlocked(binding.claim()))) {
                 Source from = binding.outdatedVolume().orElse(record.source());
-                items.add(new Job.Item(
-                        from, record.source(), 0, ClaimSwitch.manifest(kubernetes.api(), binding.claim())));
+                Job.Item item =
+                        new Job.Item(from, record.source(), 0, ClaimSwitch.manifest(kubernetes.api(), binding.claim()));
+                if (!isStillStuck(item, state)) {
+                    items.add(item);
+                }
             }
         }
         if (!items.isEmpty()) {
             jobs.start(Jobs.newId(), Job.replace(Job.Type.REBIND, namespace, items), Actor.SYSTEM);
         }
+    }
+
+    /** The claim's last job shows the failure. Another one would only keep the namespace from getting snapshots. */
+    private boolean isStillStuck(Job.Item item, ClusterState state) throws IOException {
+        boolean reported = jobs.history(item.to().namespace()).stream()
+                .filter(run -> run.state().claims().contains(item.to().claim()))
+                .findFirst()
+                .filter(run -> run.failed() && run.state().isDecided())
+                .isPresent();
+        return reported
+                && ClaimSwitch.of(kubernetes, state, binder, item, () -> {}).isStuck();
     }
 
     private void addDeletions(Map<String, Task> tasks, ClusterState state) {

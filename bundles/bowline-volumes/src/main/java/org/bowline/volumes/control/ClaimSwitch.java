@@ -18,14 +18,17 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.StepAttempt;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.volumes.api.Volumes;
@@ -56,6 +59,16 @@ record ClaimSwitch(
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
     private static final String FINALIZER = "bowline.io/restore";
     private static final String BINDING_ANNOTATIONS = "(pv|volume|volume\\.beta|kubectl)\\.kubernetes\\.io/.*";
+
+    static ClaimSwitch of(
+            KubernetesAccess kubernetes, ClusterState cache, ClaimBinder binder, Job.Item item, StepAttempt attempt)
+            throws IOException {
+        Set<String> liveNodes = kubernetes.nodes().stream()
+                .filter(node -> !node.lost())
+                .map(KubernetesAccess.Node::name)
+                .collect(Collectors.toSet());
+        return new ClaimSwitch(kubernetes.api(), cache, binder, item, liveNodes, attempt);
+    }
 
     /**
      * Checks that a claim can be replaced, and records what is needed to create it again.
@@ -159,6 +172,36 @@ record ClaimSwitch(
         return Stream.concat(pods, finalizers).toList();
     }
 
+    /**
+     * Returns whether only the {@link #blockers} remain. A job may then end, because the old claim stays blocked, and
+     * the {@link ClaimController} can create the new one from it.
+     */
+    boolean isStuck() throws IOException {
+        return !blockers().isEmpty()
+                && podsToDelete().isEmpty()
+                && ClaimBinder.readClaim(api, item.to().claim())
+                        .filter(claim -> claim.isMarkedForDeletion() && isBlocked(claim))
+                        .isPresent();
+    }
+
+    private List<Pod> podsToDelete() {
+        Source volume = item.to();
+        return Pods.mounting(cache.pods().in(volume.namespace()), Set.of(volume.claim())).stream()
+                .filter(pod -> pod.getSpec().getNodeName() != null)
+                .filter(pod -> isOnLiveNode(pod) ? !pod.isMarkedForDeletion() : !isDeletedByForce(pod))
+                .toList();
+    }
+
+    private boolean isOnLiveNode(Pod pod) {
+        return liveNodes.contains(pod.getSpec().getNodeName());
+    }
+
+    /** Only a finalizer keeps such a pod. Without one, its deletion was interrupted and has to be repeated. */
+    private static boolean isDeletedByForce(Pod pod) {
+        return Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)
+                && !pod.getFinalizers().isEmpty();
+    }
+
     private static boolean isDeletedByUser(PersistentVolumeClaim claim) {
         return claim.isMarkedForDeletion() && !isBlocked(claim);
     }
@@ -171,14 +214,8 @@ record ClaimSwitch(
                 return false;
             }
         }
-        for (Pod pod : Pods.mounting(
-                cache.pods().in(item.to().namespace()), Set.of(item.to().claim()))) {
-            boolean scheduled = pod.getSpec().getNodeName() != null;
-            if (scheduled && !liveNodes.contains(pod.getSpec().getNodeName())) {
-                delete(pod, 0L);
-            } else if (scheduled && !pod.isMarkedForDeletion()) {
-                delete(pod, null);
-            }
+        for (Pod pod : podsToDelete()) {
+            delete(pod, isOnLiveNode(pod) ? null : 0L);
         }
         return old.isMarkedForDeletion() && !old.hasFinalizer(PROTECTION);
     }

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.base.operation.Outcome;
@@ -37,7 +36,8 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = JobSteps.class)
 public final class JobSteps implements StepAction<Job> {
     private static final Set<Phase> BEFORE_SWITCH = Set.of(Phase.COPYING, Phase.STOPPING, Phase.FINALISING);
-    private static final int MAX_REJECTIONS = 20; // attempts, which take about 3 minutes
+    // About 3 minutes if the claim is rejected, and 25 minutes if a pod or a finalizer blocks it.
+    private static final int MAX_BIND_ATTEMPTS = 20;
     private static final Duration COPY_WAIT = Duration.ofMinutes(10); // the copies then continue in the background
 
     private final KubernetesAccess kubernetes;
@@ -291,8 +291,13 @@ public final class JobSteps implements StepAction<Job> {
         StepWait.untilNone(run, attempt, () -> {
             for (Job.Item item : List.copyOf(pending)) {
                 try {
-                    if (claim(item, attempt).bind()) {
+                    ClaimSwitch claim = claim(item, attempt);
+                    if (claim.bind()) {
                         pending.remove(item);
+                    } else if (isOverdue(run) && claim.isStuck()) {
+                        pending.remove(item);
+                        failures.add("The claim %s cannot be bound while %s. It then gets its data automatically"
+                                .formatted(item.to().claim(), claim.blockers().get(0)));
                     }
                 } catch (IOException e) {
                     pending.remove(item);
@@ -317,9 +322,13 @@ public final class JobSteps implements StepAction<Job> {
         return failures;
     }
 
+    private static boolean isOverdue(Run<Job> run) {
+        return run.progress().attempts() - run.progress().waits() >= MAX_BIND_ATTEMPTS;
+    }
+
     /** A quota rejects a new claim for a moment, until it no longer counts the old one. */
     private boolean mayGiveUp(Run<Job> run, Job.Item item) throws IOException {
-        return run.progress().attempts() - run.progress().waits() >= MAX_REJECTIONS
+        return isOverdue(run)
                 && ClaimBinder.readClaim(kubernetes.api(), item.to().claim())
                         .filter(ClaimSwitch::isBlocked)
                         .isEmpty();
@@ -339,11 +348,7 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     private ClaimSwitch claim(Job.Item item, StepAttempt attempt) throws IOException {
-        Set<String> liveNodes = kubernetes.nodes().stream()
-                .filter(node -> !node.lost())
-                .map(KubernetesAccess.Node::name)
-                .collect(Collectors.toSet());
-        return new ClaimSwitch(kubernetes.api(), reader.freshState(), binder, item, liveNodes, attempt);
+        return ClaimSwitch.of(kubernetes, reader.freshState(), binder, item, attempt);
     }
 
     private boolean isHostGone(Job.Item item) throws IOException {

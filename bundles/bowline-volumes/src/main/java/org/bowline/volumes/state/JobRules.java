@@ -40,7 +40,7 @@ record JobRules(Audit audit) implements OperationType<Job> {
             case SNAPSHOTTING, COPYING -> cancellable(job, COPY_DEADLINE);
             case STOPPING -> cancellable(job, STOP_DEADLINE).onFailure(job.in(Job.Phase.REVERTING));
             case FINALISING -> cancellable(job, COPY_DEADLINE).onFailure(job.in(Job.Phase.REVERTING));
-            // Giving up would leave the claims blocked.
+            // Only the step knows when it can give up without leaving a claim deleted.
             case SWITCHING, REVERTING -> new Step<Job>(job.activity(), BIND_DEADLINE).neverGiveUp();
             case STARTING ->
                 new Step<Job>(job.activity(), START_DEADLINE).cancellable("The claims keep their new volumes");

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.plan.Approval;
 import org.bowline.testkit.InterruptedSteps;
+import org.bowline.volumes.VolumeStatus;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Job.Phase;
 import org.bowline.volumes.state.Jobs;
@@ -226,5 +228,64 @@ class ReplacementsApiIT extends VolumeScenario {
 
         assertThat(claim().get()).isNull();
         assertThat(rows(a.records.get(original.claim()).orElseThrow().source())).hasContent("first");
+    }
+
+    /** Ends each attempt early, as its deadline would. */
+    private void exhaustAttempts() throws IOException {
+        for (int number = 1; number < 20; number++) {
+            a.step((run, attempt) -> {
+                throw new IOException("timeout");
+            });
+        }
+        AtomicInteger checks = new AtomicInteger();
+        a.step((run, attempt) -> a.steps.perform(run, () -> {
+            if (checks.incrementAndGet() > 20) {
+                throw new IOException("timeout");
+            }
+        }));
+        assertThat(lastJob().finished()).isTrue();
+    }
+
+    private void awaitRebinding(Source volume) throws IOException {
+        a.startRunner();
+        await().until(() ->
+                lastJob().state().type() == Job.Type.REBIND && lastJob().finished());
+        assertThat(claim().require().isMarkedForDeletion()).isFalse();
+        assertThat(claim().require().getSpec().getVolumeName()).isEqualTo(volume.volume());
+        assertThat(rows(volume)).hasContent("first");
+    }
+
+    @Test
+    void aSwitchThatAFinalizerBlocksFailsAndIsFinishedLater() throws IOException {
+        Source moved = start(Job.Type.MOVE, "c").state().items().get(0).to();
+        claim().accept(claim -> claim.addFinalizer("example.com/keep"));
+        advanceTo(Phase.SWITCHING);
+
+        exhaustAttempts();
+
+        assertThat(lastJob().progress().failure()).contains("example.com/keep");
+        a.startClaimController();
+        api.resource(Fixtures.pending(namespace + "/later", "b")).create();
+        await().until(() -> a.records.get(namespace + "/later").isPresent());
+        assertThat(a.jobs.unfinished()).isEmpty();
+        assertThat(a.monitor.volumes().items().get(0).state()).isEqualTo(VolumeStatus.State.UNAVAILABLE);
+        claim().accept(claim -> claim.removeFinalizer("example.com/keep"));
+        awaitRebinding(moved);
+    }
+
+    @Test
+    void aRevertThatAPodBlocksFailsAndIsFinishedWhenItsHostIsPoweredOff() throws IOException {
+        createPod("database", "data");
+        String id = start(Job.Type.MOVE, "c").id();
+        advanceTo(Phase.STOPPING);
+        a.step(new InterruptedSteps<>(a.steps, 10));
+        a.jobs.cancel(id, USER);
+
+        exhaustAttempts();
+
+        assertThat(lastJob().progress().failure()).contains("database is still terminating");
+        a.startClaimController();
+        powerOff(b);
+        awaitRebinding(original);
     }
 }
