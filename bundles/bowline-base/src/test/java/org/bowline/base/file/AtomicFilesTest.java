@@ -39,4 +39,18 @@ class AtomicFilesTest {
         assertThat(tree).doesNotExist();
         assertThat(target).hasContent("kept");
     }
+
+    @Test
+    void deletesATreeThatIsDeeperThanTheLongestPath() throws IOException {
+        Path tree = Files.createDirectory(directory.resolve("tree"));
+        Path outer = directory.resolve("outer");
+        for (int level = 0; level < 100; level++) {
+            Files.move(tree, Files.createDirectory(outer).resolve("d".repeat(100)));
+            Files.move(outer, tree);
+        }
+
+        AtomicFiles.deleteTree(tree);
+
+        assertThat(directory).isEmptyDirectory();
+    }
 }
