@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Set;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.file.TreeDeletion;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.volumes.files.DiskUsage;
@@ -194,8 +196,10 @@ public final class LocalVolumes {
     /**
      * Erases a volume, unless it is mounted or its stage is not allowed. An interrupted deletion stays listed, and no
      * pod can mount what is left of it.
+     *
+     * @return false if files remain after the time limit, so that the call has to be repeated
      */
-    void erase(String id, Set<Stage> allowed) throws IOException {
+    boolean erase(String id, Set<Stage> allowed, Duration limit) throws IOException {
         Path erasing = directory(id).resolve("erasing");
         synchronized (this) {
             if (describe(id).filter(found -> !allowed.contains(found.stage())).isPresent()) {
@@ -208,9 +212,13 @@ public final class LocalVolumes {
                 AtomicFiles.move(data(id), erasing);
             }
         }
-        FileTree.delete(erasing);
+        long start = System.nanoTime();
+        if (!TreeDeletion.deleteWhile(erasing, () -> System.nanoTime() - start < limit.toNanos())) {
+            return false;
+        }
         synchronized (this) {
             FileTree.delete(directory(id));
         }
+        return true;
     }
 }

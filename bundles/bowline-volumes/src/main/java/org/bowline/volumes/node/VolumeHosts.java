@@ -58,6 +58,8 @@ public final class VolumeHosts implements ProtocolHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeHosts.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration ERASE_TURN = Duration.ofSeconds(10); // well within the timeout of a request
+    private static final int MAX_ERASE_TURNS = 360;
     private static final int IDLE_FACTOR = 100; // measuring large volumes takes at most 1 % of the time
     private static final Set<Stage> DISPOSABLE = Set.of(Stage.NEW, Stage.EPHEMERAL);
 
@@ -129,14 +131,22 @@ public final class VolumeHosts implements ProtocolHandler {
         return change(Method.SEAL, volume);
     }
 
-    /** Deletes a volume that is ephemeral or has never been current. The host refuses any other. */
+    /**
+     * Deletes a volume that is ephemeral or has never been current. The host refuses any other. A large volume stays
+     * listed until enough calls have been made.
+     */
     public void discard(Source volume) throws IOException {
         change(Method.DISCARD, volume);
     }
 
     /** Erases a volume's data unless it is mounted. Has no effect if it does not exist. */
     public void erase(Source volume) throws IOException {
-        change(Method.ERASE, volume);
+        for (int turn = 0; turn < MAX_ERASE_TURNS && !Thread.currentThread().isInterrupted(); turn++) {
+            if (change(Method.ERASE, volume)) {
+                return;
+            }
+        }
+        throw new IOException("only some of the files were erased. Repeat the deletion to erase the rest");
     }
 
     /** Returns a host's current inventory. */
@@ -181,7 +191,9 @@ public final class VolumeHosts implements ProtocolHandler {
             return isSealed(id);
         }
         if (method == Method.DISCARD || method == Method.ERASE) {
-            local.erase(id, method == Method.ERASE ? EnumSet.allOf(Stage.class) : DISPOSABLE);
+            if (!local.erase(id, method == Method.ERASE ? EnumSet.allOf(Stage.class) : DISPOSABLE, ERASE_TURN)) {
+                return false;
+            }
         } else {
             Stage stage = method == Method.CREATE ? Stage.NEW : Stage.EPHEMERAL;
             local.create(id, new Description(call.volume().claim(), stage, Position.of(group.view())));
@@ -327,7 +339,7 @@ public final class VolumeHosts implements ProtocolHandler {
             if (stored != null
                     && stored.stage() == Stage.EPHEMERAL
                     && Position.of(view).mayOverride(stored.decidedAt())) {
-                local.erase(id, DISPOSABLE);
+                local.erase(id, DISPOSABLE, ERASE_TURN.multipliedBy(MAX_ERASE_TURNS));
             }
         }
     }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Set;
 import org.bowline.volumes.node.LocalVolumes.Description;
 import org.bowline.volumes.node.LocalVolumes.Position;
@@ -45,7 +46,7 @@ class LocalVolumesTest {
     void creatingAVolumeAgainNeverMakesItDisposable() throws IOException {
         volumes.create(ID, new Description("shop/orders", Stage.NEW, null));
 
-        assertThatIOException().isThrownBy(() -> volumes.erase(ID, Set.of(Stage.NEW)));
+        assertThatIOException().isThrownBy(() -> volumes.erase(ID, Set.of(Stage.NEW), Duration.ofMinutes(1)));
         assertThat(table).hasContent("rows");
     }
 
@@ -60,7 +61,7 @@ class LocalVolumesTest {
         Path kept = Files.createFile(directory.resolve("kept"));
         Files.createSymbolicLink(table.resolveSibling("link"), directory);
 
-        volumes.erase(ID, Set.of(Stage.USED));
+        volumes.erase(ID, Set.of(Stage.USED), Duration.ofMinutes(1));
 
         assertThat(volumes.ids()).isEmpty();
         assertThat(kept).exists();
@@ -99,5 +100,15 @@ class LocalVolumesTest {
         assertThat(new Position(B, "other", 9).mayOverride(decided)).isFalse();
         assertThat(new Position(A, "after-takeover", 1).mayOverride(decided)).isTrue();
         assertThat(decided.mayOverride(decided)).isTrue();
+    }
+
+    @Test
+    void anEraseThatRunsOutOfTimeStaysListedAndCanBeContinued() throws IOException {
+        assertThat(volumes.erase(ID, Set.of(Stage.USED), Duration.ZERO)).isFalse();
+        assertThat(volumes.describe(ID)).isPresent();
+        assertThat(volumes.data(ID)).doesNotExist();
+
+        assertThat(volumes.erase(ID, Set.of(Stage.USED), Duration.ZERO)).isTrue();
+        assertThat(volumes.ids()).isEmpty();
     }
 }
