@@ -79,7 +79,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
     }
 
     private Optional<Verdict> unavailability() {
-        if (awaitsBackup()) {
+        if (cluster.awaitsBackup(volume.source())) {
             return unavailable("is unavailable", howToGetBackup());
         }
         String claim = volume.source().claim();
@@ -193,10 +193,6 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         return newestWithCopies(count)
                 .filter(snapshot -> snapshot.age(now).compareTo(cluster.policy().maxAge()) <= 0)
                 .isPresent();
-    }
-
-    private boolean awaitsBackup() {
-        return cluster.snapshots().newestIs(volume.source(), Trigger.BACKUP);
     }
 
     private boolean needsNode() {

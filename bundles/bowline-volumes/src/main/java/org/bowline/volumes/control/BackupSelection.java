@@ -141,7 +141,7 @@ public final class BackupSelection {
     private boolean isReadable(Volume volume) {
         return (volume.fault() == Fault.NONE || volume.fault() == Fault.MISBOUND)
                 && cluster.copies().isReachable(volume.source().host())
-                && !cluster.snapshots().newestIs(volume.source(), Trigger.BACKUP);
+                && !cluster.awaitsBackup(volume.source());
     }
 
     /** An unused volume does not change, so its last snapshot has the same data. */
@@ -149,8 +149,7 @@ public final class BackupSelection {
         Source source = volume.source();
         boolean hasLastState = !volume.isBound()
                 && volume.fault() != Fault.SUPERSEDED
-                && (cluster.snapshots().newestIs(source, Trigger.RELEASED)
-                        || cluster.snapshots().newestIs(source, Trigger.BACKUP));
+                && (cluster.snapshots().newestIs(source, Trigger.RELEASED) || cluster.awaitsBackup(source));
         if (!isReadable(volume) && !hasLastState) {
             boolean mayReturn = volume.fault() == Fault.NONE && !cluster.isGone(source.host());
             throw new RefusedException(

@@ -242,7 +242,7 @@ public final class JobSteps implements StepAction<Job> {
     private void requireNewVolumes(Job job) throws IOException {
         ClusterVolumes cluster = reader.cached();
         for (Job.Item item : job.items()) {
-            if (cluster.isGone(item.to().host()) || cluster.snapshots().newestIs(item.to(), Trigger.BACKUP)) {
+            if (cluster.isGone(item.to().host()) || cluster.awaitsBackup(item.to())) {
                 throw new RefusedException(
                         SnapshotRefusals.FAILED,
                         "The volume of %s on %s has become unavailable"

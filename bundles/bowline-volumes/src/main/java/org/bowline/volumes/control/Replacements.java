@@ -29,7 +29,6 @@ import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
-import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -229,9 +228,8 @@ public final class Replacements {
 
     /** No pod can run on a volume that waits for its backup, so a long delay would only prolong the outage. */
     private Duration retryDelay(List<Run<Job>> failures) throws IOException {
-        SnapshotIndex snapshots = reader.cached().snapshots();
-        boolean awaitsBackup = failures.get(0).state().oldVolumes().stream()
-                .anyMatch(volume -> snapshots.newestIs(volume, Snapshot.Trigger.BACKUP));
+        ClusterVolumes cluster = reader.cached();
+        boolean awaitsBackup = failures.get(0).state().oldVolumes().stream().anyMatch(cluster::awaitsBackup);
         return awaitsBackup && failures.size() <= QUICK_RETRIES ? QUICK_RETRY_DELAY : RETRY_DELAY;
     }
 }

@@ -153,11 +153,7 @@ final class VolumePlanner {
     }
 
     private boolean isLost(Source volume) {
-        return cluster.isGone(volume.host()) || fault(volume) == Fault.MISSING || awaitsBackup(volume);
-    }
-
-    private boolean awaitsBackup(Source volume) {
-        return cluster.snapshots().newestIs(volume, Snapshot.Trigger.BACKUP);
+        return cluster.isGone(volume.host()) || fault(volume) == Fault.MISSING || cluster.awaitsBackup(volume);
     }
 
     private Fault fault(Source volume) {
@@ -222,7 +218,7 @@ final class VolumePlanner {
     private void move(List<Source> volumes) throws RefusedException {
         for (Source volume : volumes) {
             requireReachable(volume);
-            if (fault(volume) == Fault.MISBOUND || awaitsBackup(volume)) {
+            if (fault(volume) == Fault.MISBOUND || cluster.awaitsBackup(volume)) {
                 throw new RefusedException(SnapshotRefusals.BUSY, volume.claim() + " is about to get its data back");
             }
             if (fault(volume) != Fault.NONE && fault(volume) != Fault.BLOCKED) {
@@ -370,7 +366,7 @@ final class VolumePlanner {
         }
         boolean forced = volumes.stream().allMatch(this::isLost)
                 && (!candidate.excluded() || !request.node().isEmpty());
-        return candidate.obstacles().isEmpty() || forced || volumes.stream().anyMatch(this::awaitsBackup);
+        return candidate.obstacles().isEmpty() || forced || volumes.stream().anyMatch(cluster::awaitsBackup);
     }
 
     private static String describe(List<Source> volumes) {
