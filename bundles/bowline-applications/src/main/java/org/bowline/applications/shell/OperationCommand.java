@@ -12,7 +12,7 @@ import org.bowline.spi.shell.ConfirmedCommand;
 
 /** A command that shows a plan, starts the operation after confirmation, and waits for it. */
 public abstract class OperationCommand extends ConfirmedCommand {
-    @Option(name = "--no-wait", description = "Returns once the operation has started. Follow it with op:wait.")
+    @Option(name = "--no-wait", description = "Returns once the operation has started. Follow it with op:watch.")
     boolean noWait;
 
     /** Returns 0 if the operation succeeds. A failed operation is reported as a refusal. */

@@ -203,7 +203,7 @@ public final class VolumeCommands {
         @Completion(WordCompleter.HostName.class)
         String node = "";
 
-        @Option(name = "--no-wait", description = "Returns once the operation has started. Follow it with op:wait.")
+        @Option(name = "--no-wait", description = "Returns once the operation has started. Follow it with op:watch.")
         boolean noWait;
 
         @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM, from volume:list.")
