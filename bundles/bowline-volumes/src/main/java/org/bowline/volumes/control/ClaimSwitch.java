@@ -163,8 +163,7 @@ record ClaimSwitch(
         Source volume = item.to();
         Stream<String> pods = Pods.mounting(cache.pods().in(volume.namespace()), Set.of(volume.claim())).stream()
                 .filter(Pod::isMarkedForDeletion)
-                .map(pod -> "the pod %s is still terminating on %s"
-                        .formatted(pod.getMetadata().getName(), pod.getSpec().getNodeName()));
+                .map(ClaimSwitch::describeTerminating);
         Stream<String> finalizers = cache.claims().get(volume.namespace(), volume.claimName()).stream()
                 .flatMap(claim -> claim.getFinalizers().stream())
                 .filter(name -> !name.equals(PROTECTION) && !name.equals(FINALIZER))
@@ -200,6 +199,14 @@ record ClaimSwitch(
     private static boolean isDeletedByForce(Pod pod) {
         return Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)
                 && !pod.getFinalizers().isEmpty();
+    }
+
+    private static String describeTerminating(Pod pod) {
+        String terminating = "the pod %s is still terminating on %s"
+                .formatted(pod.getMetadata().getName(), pod.getSpec().getNodeName());
+        return pod.getFinalizers().isEmpty()
+                ? terminating
+                : terminating + ", and has the finalizer " + String.join(" and ", pod.getFinalizers());
     }
 
     private static boolean isDeletedByUser(PersistentVolumeClaim claim) {

@@ -122,6 +122,17 @@ class InterferenceApiIT extends VolumeScenario {
     }
 
     @Test
+    void aMoveNamesTheFinalizerOfATerminatingPod() throws IOException {
+        createPod("database", "data").accept(pod -> pod.addFinalizer("example.com/hold"));
+        start(Job.Type.MOVE, "c");
+        advanceTo(Phase.STOPPING);
+
+        a.step(a.steps);
+
+        assertThat(lastJob().progress().lastError()).contains("database", "example.com/hold");
+    }
+
+    @Test
     void aClaimThatWasCreatedAgainIsNotDeleted() throws IOException {
         start(Job.Type.MOVE, "c");
         advanceTo(Phase.STOPPING);
