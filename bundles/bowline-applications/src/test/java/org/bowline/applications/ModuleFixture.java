@@ -88,7 +88,7 @@ public abstract class ModuleFixture {
     protected volatile Optional<String> replacement = Optional.empty();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
-    final List<Node> otherNodes = new CopyOnWriteArrayList<>();
+    protected final List<Node> otherNodes = new CopyOnWriteArrayList<>();
     volatile boolean stale;
     protected volatile String clusterId = "cluster";
     volatile Optional<Reason> unavailable = Optional.empty();

@@ -14,6 +14,7 @@ import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.api.Volumes.Volume;
@@ -67,7 +68,7 @@ public final class DataCheck {
     }
 
     /** Lists the volumes that a revision starts or stops using, and warns about data that does not suit it. */
-    void check(PlanBuilder plan, ReleaseState state, Revision to) throws IOException {
+    void check(PlanBuilder plan, ReleaseState state, Revision to, List<Node> nodes) throws IOException {
         List<Volume> current = volumes().current();
         checkIdle(plan, state.application().withClaims(to.rendered().claims().keySet()));
         plan.compareVolumes(current, to.rendered());
@@ -77,6 +78,11 @@ public final class DataCheck {
                 continue;
             }
             boolean adopted = !plan.from().rendered().hasClaim(volume.claim());
+            if (adopted && nodes.stream().noneMatch(node -> node.host().equals(volume.host()) && !node.lost())) {
+                plan.warn(
+                        "%s: %s is not a reachable node, so the volume's pods cannot start. First bring that host back into the cluster, or move or restore the volume"
+                                .formatted(volume.claimName(), volume.hostName()));
+            }
             Optional<Origin> origin = volume.origin();
             if (origin.isPresent() && (adopted || OriginRules.isAhead(origin.get(), state))) {
                 origins.compare(origin.get(), to).forEach(text -> plan.warn(volume.claimName() + ": " + text));

@@ -309,7 +309,7 @@ public final class Planner {
             plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
         images.check(plan, to.rendered().images(), kubernetes.nodes(), occupied);
-        data.check(plan, state, to);
+        data.check(plan, state, to, kubernetes.nodes());
     }
 
     /** A hook that fails would otherwise prevent uninstalling forever. */

@@ -102,6 +102,19 @@ class OriginsApiIT extends ModuleFixture {
     }
 
     @Test
+    void thePlanWarnsAboutAReusedVolumeUntilItsHostIsAReachableNode() throws IOException {
+        volumes.set(0, new Volumes.Volume("pv", claim, Fixtures.HOST, "b", Optional.empty()));
+        String warning = "b is not a reachable node";
+        assertThat(install("claims: [rows]").plan().warnings()).anyMatch(text -> text.contains(warning));
+
+        otherNodes.add(new KubernetesAccess.Node("b", Fixtures.HOST, "b", "192.0.2.2", true, false, true));
+        assertThat(install("claims: [rows]").plan().warnings()).anyMatch(text -> text.contains(warning));
+
+        otherNodes.set(0, new KubernetesAccess.Node("b", Fixtures.HOST, "b", "192.0.2.2", false, false, true));
+        assertThat(install("claims: [rows]").plan().warnings()).noneMatch(text -> text.contains(warning));
+    }
+
+    @Test
     void dataThatIsAheadOfARestoredReleaseIsReportedUntilTheNextUpgrade() throws IOException {
         complete(install("claims: [rows]"));
         complete(upgrade("password: hunter22"));
