@@ -257,38 +257,43 @@ class VotersMoveTest {
 
     @Test
     void aVoterBecomesAFollowerEvenIfItsLogCannotBeDeleted() throws IOException {
-        a.requestVoters(a, b);
-        await().until(() -> b.view().voter());
-        Path group = b.host.data().resolve("group");
-        Path upper = Files.createDirectories(deep(group.resolve(b.view().id()).resolve("raft")));
-        Path lower = data.resolve("lower");
-        Files.createDirectories(deep(lower));
-        Files.move(lower, upper.resolve("lower")); // the path now exceeds the system's limit
+        GroupHost d = GroupHost.start(network, "d", nearPathLimit());
+        running.add(d);
+        a.link(d);
+        a.requestVoters(a, d);
+        await().until(() -> d.view().voter());
+        Path group = d.host.data().resolve("group");
+        Path raft = group.resolve(d.view().id()).resolve("raft");
+        String name = "x".repeat(250);
+        Path outside = Files.createDirectory(data.resolve(name));
+        Files.createFile(outside.resolve(name));
+        Files.move(outside, raft.resolve(name)); // the file's path now exceeds the limit, even for root
 
         try {
             a.requestVoters(a);
-            await().until(() -> !b.view().voter());
+            await().until(() -> !d.view().voter());
             a.write("new");
 
-            await().untilAsserted(() -> assertThat(b.texts()).containsExactly("new"));
-            await().untilAsserted(() -> assertThat(upper).doesNotExist());
-            assertThat(b.groupsOnDisk()).hasSize(2); // deleted at the next start
+            await().untilAsserted(() -> assertThat(d.texts()).containsExactly("new"));
+            await().untilAsserted(() -> assertThat(raft).doesNotExist());
+            assertThat(d.groupsOnDisk()).hasSize(2); // deleted at the next start
         } finally {
-            for (String kept : b.groupsOnDisk()) {
-                Path tooLong = deep(group.resolve(kept)).resolve("lower");
+            for (String kept : d.groupsOnDisk()) {
+                Path tooLong = group.resolve(kept).resolve(name);
                 if (Files.exists(tooLong)) {
-                    Files.move(tooLong, lower);
+                    Files.move(tooLong, outside);
                 }
             }
         }
     }
 
-    private static Path deep(Path from) {
-        Path deep = from;
-        for (int i = 0; i < 12; i++) {
-            deep = deep.resolve("x".repeat(250));
+    /** Creates a directory whose path is about 400 characters shorter than Linux's limit of 4096. */
+    private Path nearPathLimit() throws IOException {
+        Path deep = data;
+        while (deep.toString().length() < 3650) {
+            deep = deep.resolve("x".repeat(50));
         }
-        return deep;
+        return Files.createDirectories(deep);
     }
 
     @Test
