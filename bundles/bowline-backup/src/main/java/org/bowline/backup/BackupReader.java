@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,17 +112,22 @@ final class BackupReader implements Closeable {
         });
     }
 
-    /** Reads the remaining files without storing them. Checks the limits, the checksums and the parts' own rules. */
-    void verify(List<BackupPart> parts) throws IOException {
+    /**
+     * Reads the remaining files without storing them. Checks the limits, the checksums and the parts' own rules.
+     *
+     * @return a description of the damaged content that {@link #unpack} would skip; empty if there is none
+     */
+    List<String> verify(List<BackupPart> parts) throws IOException {
         Map<String, BackupPart.Verifier> verifiers = new HashMap<>(); // by directory
         try {
             for (BackupPart part : parts) {
                 part.verifier().ifPresent(verifier -> verifiers.put(part.directory(), verifier));
             }
-            readFiles(parts, (path, size, hashed) -> reading(() -> verifyFile(path, verifiers)));
+            int damaged = readFiles(parts, (path, size, hashed) -> reading(() -> verifyFile(path, hashed, verifiers)));
             for (BackupPart.Verifier verifier : verifiers.values()) {
                 verifier.verify();
             }
+            return damaged == 0 ? List.of() : List.of("Damaged content chunks: " + damaged + ". A restore skips them.");
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
@@ -132,14 +139,17 @@ final class BackupReader implements Closeable {
         }
     }
 
-    private boolean verifyFile(String path, Map<String, BackupPart.Verifier> verifiers) throws IOException {
+    private boolean verifyFile(String path, boolean hashed, Map<String, BackupPart.Verifier> verifiers)
+            throws IOException {
         String[] names = path.split("/", 3);
         BackupPart.Verifier verifier = names[0].equals("data") ? verifiers.get(names[1]) : null;
+        MessageDigest hash = Sha256.digest();
+        InputStream content = hashed ? new DigestInputStream(tar.content(), hash) : tar.content();
         if (verifier != null) {
-            verifier.add(names[2], tar.content());
+            verifier.add(names[2], content);
         }
-        discard();
-        return true;
+        content.transferTo(OutputStream.nullOutputStream());
+        return !hashed || path.endsWith("/" + Sha256.hex(hash));
     }
 
     private void discard() throws IOException {

@@ -98,7 +98,7 @@ public final class BackupRoutes implements Routes {
         byte[] head = body.readNBytes(Backups.HEAD + 1);
         Plan plan = backups.plan(new ByteArrayInputStream(head), options);
         if (head.length != Backups.HEAD && plan.refused().isEmpty()) {
-            backups.verify(new SequenceInputStream(new ByteArrayInputStream(head), body), options);
+            return backups.verify(new SequenceInputStream(new ByteArrayInputStream(head), body), options, plan);
         }
         return plan;
     }

@@ -260,14 +260,19 @@ public final class Backups {
     /**
      * Reads a whole backup, and refuses with {@code BACKUP_INVALID} if it is truncated or damaged.
      *
-     * @return what was missing or outdated when it was written
+     * @return what was missing or outdated when it was written, and any damage that a restore tolerates
      */
     public List<String> verify(InputStream backup, RestoreOptions options) throws IOException {
         try (BackupReader reader = new BackupReader(backup, options.key())) {
             BackupManifest manifest = reader.manifest();
-            reader.verify(parts.toVerify(manifest, options.site()));
-            return manifest.gaps();
+            List<String> damage = reader.verify(parts.toVerify(manifest, options.site()));
+            return Stream.concat(manifest.gaps().stream(), damage.stream()).toList();
         }
+    }
+
+    /** Verifies a whole backup, and returns its plan with the findings as warnings. */
+    public Plan verify(InputStream backup, RestoreOptions options, Plan plan) throws IOException {
+        return RestorePlanner.withWarnings(plan, verify(backup, options));
     }
 
     /**

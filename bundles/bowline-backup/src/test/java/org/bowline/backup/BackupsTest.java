@@ -238,6 +238,31 @@ class BackupsTest {
     }
 
     @Test
+    void verificationReportsADamagedChunk() throws IOException {
+        assertThat(fresh.backups.verify(new ByteArrayInputStream(backup(true)), PLAIN))
+                .isEmpty();
+        old.write(CHUNK, "flipped");
+
+        assertThat(fresh.backups.verify(new ByteArrayInputStream(backup(true)), PLAIN))
+                .singleElement()
+                .asString()
+                .contains("Damaged content chunks: 1");
+    }
+
+    @Test
+    void aDryRunWarnsOfADamagedChunkAndCanStillBeConfirmed() throws IOException {
+        old.write(CHUNK, "flipped");
+        byte[] backup = backup(true);
+        old.close();
+        Plan plan = fresh.backups.plan(new ByteArrayInputStream(backup), PLAIN);
+
+        Plan verified = fresh.backups.verify(new ByteArrayInputStream(backup), PLAIN, plan);
+
+        assertThat(verified.warnings()).last().asString().contains("Damaged content chunks: 1");
+        assertThat(verified.fingerprint()).isEqualTo(plan.fingerprint());
+    }
+
+    @Test
     void aDamagedChunkIsLeftOutAndReported() throws IOException {
         old.write(CHUNK, "flipped");
         byte[] backup = backup(true);

@@ -197,7 +197,7 @@ public final class BackupCommands {
                 Plan plan = backups.plan(new ByteArrayInputStream(head), options);
                 InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
                 if (isDryRun() && plan.refused().isEmpty()) {
-                    backups.verify(whole, options);
+                    plan = backups.verify(whole, options, plan);
                 }
                 return confirmAndRun(out, plan, "Restore this backup?", approval -> {
                     StagedRestore done = backups.restore(whole, options, approval, out.actor());
