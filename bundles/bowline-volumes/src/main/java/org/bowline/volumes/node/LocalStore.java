@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
+import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
@@ -73,6 +74,11 @@ public final class LocalStore {
 
     /** The state after a collection. There is no new garbage until it changes. */
     private record Collected(Roots roots, long usedBytes) {}
+
+    /** Ends a collection before it has removed anything. */
+    private static final class MissingPageException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
 
     private record Opened(ChunkStore chunks, long diskSize) {}
 
@@ -228,12 +234,29 @@ public final class LocalStore {
             if (new Collected(roots, store.space().used()).equals(collected)) {
                 return;
             }
-            store.retain(needed -> mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots.needed()));
+            store.retain(needed -> {
+                boolean complete = mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots.needed());
+                if (!complete && mayAwaitRepair(store)) {
+                    throw new MissingPageException();
+                }
+            });
+        } catch (MissingPageException e) {
+            LOG.debug("No chunks are collected until the replicator has repaired a snapshot", e);
+            return;
         } finally {
             collecting.writeLock().unlock();
         }
         store.compact();
         collected = new Collected(roots, store.space().used());
+    }
+
+    /**
+     * The chunks below a corrupt page look like garbage, but the host that supplies the page may have lost some of
+     * them. The page may never return, so the wait ends well before the garbage would displace snapshots.
+     */
+    private static boolean mayAwaitRepair(ChunkStore store) throws IOException {
+        ContentStore.Space space = store.space();
+        return store.lost() > 0 && space.used() < space.free();
     }
 
     private Roots roots() throws IOException {
@@ -262,14 +285,17 @@ public final class LocalStore {
                         .isPresent();
     }
 
-    private static void mark(TreeWalk walk, Set<Digest> roots) throws IOException {
+    /** Returns false if a page is missing. */
+    private static boolean mark(TreeWalk walk, Set<Digest> roots) throws IOException {
+        boolean complete = true;
         for (Digest root : roots) {
             try {
-                walk.walk(root);
+                complete &= walk.walk(root);
             } catch (MalformedTreeException e) {
                 LOG.debug("The snapshot {} can never be restored, which the replicator reports", root, e);
             }
         }
+        return complete;
     }
 
     private void verifyIfDue(ChunkStore store) throws IOException {

@@ -1,5 +1,6 @@
 package org.bowline.volumes.node;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.volumes.TestCluster.NOW;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +22,8 @@ import org.bowline.volumes.state.HolderReport;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotSettings;
+import org.bowline.volumes.tree.TestTree;
+import org.bowline.volumes.tree.TreeWalk;
 import org.bowline.volumes.tree.TreeWriter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,11 +67,15 @@ class LocalStoreTest {
 
     /** Starts the store, and returns the chunks that its first maintenance keeps. */
     private List<Digest> kept() throws IOException {
-        LocalStore store = new LocalStore(
-                new PrivateChunkStores(), host.host, host.group, site.settings, new SnapshotSettings(), host.catalog);
+        return kept(new PrivateChunkStores(), listed, unlisted);
+    }
+
+    private List<Digest> kept(ChunkStore.Factory stores, Digest... chunks) throws IOException {
+        LocalStore store =
+                new LocalStore(stores, host.host, host.group, site.settings, new SnapshotSettings(), host.catalog);
         try {
             await().until(() -> Files.exists(verified));
-            return Stream.of(listed, unlisted).filter(store.open()::has).toList();
+            return Stream.of(chunks).filter(store.open()::has).toList();
         } finally {
             store.close();
         }
@@ -76,6 +84,48 @@ class LocalStoreTest {
     @Test
     void collectsOnlyTheChunksThatNoAssignedSnapshotNeeds() throws Exception {
         assertThat(kept()).containsExactly(listed);
+    }
+
+    /** Adds a snapshot with one block, corrupts its root page, and returns the block. */
+    private Digest addSnapshotWithCorruptPage() throws IOException {
+        List<Digest> chunks = new ArrayList<>();
+        try (ChunkStore store = new PrivateChunkStores().open(verified.getParent(), () -> Long.MAX_VALUE)) {
+            Digest root = new TestTree(store).file("/rows", "one").finish();
+            new TreeWalk(store, chunks::addAll).walk(root);
+            store.flush();
+            corrupt(store.read(root).orElseThrow());
+            Snapshot.Contents contents = new Snapshot.Contents(root, NOW, 0, 0);
+            host.catalog.edit(edit ->
+                    edit.add("corrupt", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
+        }
+        leaderReports(host.catalog.serial());
+        return chunks.get(chunks.size() - 1);
+    }
+
+    private void corrupt(byte[] chunk) throws IOException {
+        try (Stream<Path> files = Files.walk(verified.getParent())) {
+            for (Path pack :
+                    files.filter(file -> file.toString().endsWith(".pack")).toList()) {
+                String bytes = Files.readString(pack, ISO_8859_1);
+                Files.writeString(
+                        pack, bytes.replace(new String(chunk, ISO_8859_1), "x".repeat(chunk.length)), ISO_8859_1);
+            }
+        }
+    }
+
+    @Test
+    void keepsTheChunksBelowACorruptPage() throws Exception {
+        Digest block = addSnapshotWithCorruptPage();
+
+        assertThat(kept(new PrivateChunkStores(), block)).containsExactly(block);
+    }
+
+    @Test
+    void aCorruptPageDoesNotKeepAFullStoreFromCollecting() throws Exception {
+        addSnapshotWithCorruptPage();
+        ChunkStore.Factory full = (directory, quota) -> new PrivateChunkStores().open(directory, () -> 1);
+
+        assertThat(kept(full, listed, unlisted)).containsExactly(listed);
     }
 
     @Test
