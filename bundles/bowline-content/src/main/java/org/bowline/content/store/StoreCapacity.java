@@ -8,18 +8,16 @@ import java.util.function.LongSupplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.ContentStore.Space;
+import org.bowline.base.file.DiskReserve;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how much more data can be stored. The store is limited by a quota, and also keeps part of the disk free. This
- * reserve is 5 % of the disk or 3 GiB, whichever is larger, but never more than three eighths of the disk. That leaves
- * space for volumes to grow, whose pods can be stopped below 2 GiB or a quarter of the disk.
+ * Tracks how much more data can be stored. The store is limited by a quota, and also keeps the {@link DiskReserve}
+ * free.
  *
  * <p>Thread-safe.
  */
 final class StoreCapacity {
-
-    private static final long MIN_RESERVE = 3L << 30; // bytes
 
     private final FileStore disk;
     private final LongSupplier quota;
@@ -39,10 +37,6 @@ final class StoreCapacity {
     StoreCapacity(Path root, LongSupplier quota) throws IOException {
         disk = Files.getFileStore(root);
         this.quota = quota;
-    }
-
-    static long reserve(long total) {
-        return Math.min(Math.max(total / 20, MIN_RESERVE), total / 8 * 3);
     }
 
     /** Sets the callback that runs whenever content does not fit. It must not block. */
@@ -109,7 +103,7 @@ final class StoreCapacity {
     }
 
     synchronized Space space() throws IOException {
-        long onDisk = disk.getUsableSpace() - reserve(disk.getTotalSpace());
+        long onDisk = disk.getUsableSpace() - DiskReserve.of(disk.getTotalSpace());
         long stored = Math.max(0, used);
         long limit = quota.getAsLong();
         return new Space(stored, limit, Math.max(0, Math.min(onDisk, limit - stored)));

@@ -323,11 +323,4 @@ class DiskContentStoreTest {
         put(late);
         assertThat(store.space().used()).isBetween(80L * KIB, 81L * KIB);
     }
-
-    @Test
-    void theReserveExceedsTheLevelAtWhichVolumesAreStopped() {
-        assertThat(StoreCapacity.reserve(1L << 40)).isEqualTo((1L << 40) / 20);
-        assertThat(StoreCapacity.reserve(1L << 30)).isEqualTo(384L << 20);
-        assertThat(StoreCapacity.reserve(20L << 30)).isEqualTo(3L << 30);
-    }
 }

@@ -22,13 +22,13 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.content.ContentStore;
+import org.bowline.base.file.DiskReserve;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.process.HostManagement;
 
 /** Atomically copies content from the store to a file. Calls block on disk I/O. */
 final class ContentFileWriter {
     private static final int BUFFER = 64 << 10; // bytes
-    private static final int RESERVE = 5; // percentage of the disk to keep free, as in the content store
 
     private final ContentStore store;
     private final Path root;
@@ -89,9 +89,11 @@ final class ContentFileWriter {
     private void requireSpace(WrittenFile file) throws IOException {
         FileStore disk =
                 Files.getFileStore(root.resolve(file.folder().toString().substring(1)));
-        if (disk.getUsableSpace() - disk.getTotalSpace() / 100 * RESERVE < file.size()) {
-            throw new IOException("writing %d MiB would leave less than %d%% of the disk available. Free up some space"
-                    .formatted((file.size() + (1 << 20) - 1) >> 20, RESERVE));
+        long reserve = DiskReserve.of(disk.getTotalSpace());
+        if (disk.getUsableSpace() - reserve < file.size()) {
+            throw new IOException(
+                    "writing %d MiB would leave less than %d MiB of the disk available. Free up some space"
+                            .formatted((file.size() + (1 << 20) - 1) >> 20, reserve >> 20));
         }
     }
 

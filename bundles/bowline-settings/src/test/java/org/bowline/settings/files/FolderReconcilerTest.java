@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +20,7 @@ import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.file.DiskReserve;
 import org.bowline.base.json.Json;
 import org.bowline.settings.form.FormValues;
 import org.bowline.testkit.MemoryContentStore;
@@ -178,6 +180,15 @@ class FolderReconcilerTest {
         set("names");
         reconcile();
         assertThat(files()).containsExactly("etc/a=a");
+    }
+
+    @Test
+    void aFileLeavesAsMuchSpaceFreeAsTheStoreDoes() throws IOException {
+        FileStore disk = Files.getFileStore(root);
+        long reserve = DiskReserve.of(disk.getTotalSpace());
+        list("large", store.put(new byte[1]), disk.getUsableSpace() - reserve / 2);
+
+        assertThat(reconcile()).singleElement().asString().contains("less than " + (reserve >> 20) + " MiB");
     }
 
     @Test

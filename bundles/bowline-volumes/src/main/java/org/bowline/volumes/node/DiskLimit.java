@@ -3,6 +3,7 @@ package org.bowline.volumes.node;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.base.file.DiskReserve;
 import org.bowline.volumes.files.DiskUsage;
 import org.bowline.volumes.files.DiskUsage.Disk;
 
@@ -36,8 +37,7 @@ final class DiskLimit {
 
     private long headroom(Disk disk) {
         return switch (resource) {
-            case EXCESS ->
-                disk.free().bytes() - Math.max(disk.reserve(), disk.total().bytes() / 20);
+            case EXCESS -> disk.free().bytes() - DiskReserve.of(disk.total().bytes());
             case SPACE -> disk.free().bytes() - margin(disk);
             case INODES -> disk.free().files() - disk.total().files() / 100;
         };
