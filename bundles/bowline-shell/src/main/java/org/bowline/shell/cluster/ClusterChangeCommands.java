@@ -331,18 +331,12 @@ public final class ClusterChangeCommands {
         protected int run(CommandOutput out) throws Exception {
             Optional<ClusterView.Details> cluster =
                     service(Clusters.class).view().cluster();
-            int code = submit(
+            return submit(
                     out,
                     new ClusterChange.Delete(),
                     "Delete the cluster"
                             + cluster.map(running -> " " + running.name()).orElse("") + "?",
                     "Deleting the cluster. All hosts will return to Ready, and this host will be the only leader.");
-            String driver = cluster.map(ClusterView.Details::driver).orElse("");
-            if (driver.equals("kubernetes") && !isDryRun()) {
-                out.warn("This command does not wait for the last snapshots of any volumes."
-                        + " Check volume:list before you turn a host off.");
-            }
-            return code;
         }
     }
 }

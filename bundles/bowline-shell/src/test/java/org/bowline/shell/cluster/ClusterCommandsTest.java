@@ -72,15 +72,6 @@ class ClusterCommandsTest {
     }
 
     @Test
-    void waitingForADeletionEndsByNamingTheLastSnapshots() throws Exception {
-        clusters.change(
-                new ClusterChange.Create("demo", "kubernetes", Optional.empty(), PAIR.nodes(), Map.of()), LOCAL);
-
-        assertThat(run("cluster:delete --dry-run --wait 1").error()).doesNotContain("volume:list");
-        assertThat(run("cluster:delete -y --wait 1").error()).endsWith("volume:list before you turn a host off.\n");
-    }
-
-    @Test
     void statusWithoutAClusterListsProvidersAndFreeHosts() throws Exception {
         Ran result = run("cluster:status");
 

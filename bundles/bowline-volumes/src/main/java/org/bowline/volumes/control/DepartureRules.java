@@ -84,9 +84,8 @@ record DepartureRules(ClusterVolumes cluster) {
         if (!current.isEmpty()) {
             plan.stays(
                     "No volume is erased. In a new cluster with its host, a claim with the same namespace and name gets its volume back");
-            plan.change(
-                    "",
-                    "The last snapshots are taken after the deletion. Check volume:list before you turn a host off");
+            plan.warning(
+                    "The deletion does not wait for the last snapshots. Check volume:list before you turn a host off");
         }
         return plan.build();
     }

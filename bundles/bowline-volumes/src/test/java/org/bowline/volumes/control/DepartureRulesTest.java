@@ -51,8 +51,8 @@ class DepartureRulesTest {
         cluster.lost.add(B);
         Plan broken = rules().deletion();
 
-        assertThat(healthy.warnings()).isEmpty();
-        assertThat(broken.warnings()).singleElement().asString().contains("shop/other", "edge-b");
+        assertThat(healthy.warnings()).singleElement().asString().contains("does not wait", "volume:list");
+        assertThat(broken.warnings()).hasSize(2).first().asString().contains("shop/other", "edge-b");
         assertThat(broken.refused()).isEmpty();
         assertThat(broken.fingerprint()).isNotEqualTo(healthy.fingerprint());
     }
