@@ -104,7 +104,7 @@ public final class ChangeCommands {
             scope = "app",
             name = "rollback",
             description = "Restores an application's earlier version and values, and optionally its data.")
-    public static final class Rollback extends OperationCommand {
+    public static final class Rollback extends ApplicationChangeCommand {
         @Option(
                 name = "--revision",
                 description = "The revision, from app:history. Defaults to the previous successful one.")
@@ -140,7 +140,7 @@ public final class ChangeCommands {
             scope = "app",
             name = "uninstall",
             description = "Uninstalls an application, and keeps its volumes unless you name them.")
-    public static final class Uninstall extends OperationCommand {
+    public static final class Uninstall extends ApplicationChangeCommand {
         @Option(
                 name = "--delete-volume",
                 multiValued = true,

@@ -23,7 +23,7 @@ import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /** The options that {@code app:install} and {@code app:upgrade} share. */
-public abstract class DeployCommand extends OperationCommand {
+public abstract class DeployCommand extends ApplicationChangeCommand {
     @Option(
             name = "-f",
             aliases = "--values",

@@ -37,6 +37,7 @@
  *       {@code -c} and {@code --no-format}.
  *   <li>{@link org.bowline.spi.shell.ConfirmedCommand}: shows a plan and asks for confirmation; adds {@code --dry-run}
  *       and {@code -y}.
+ *   <li>{@link org.bowline.spi.shell.OperationCommand}: also waits for an operation; adds {@code --no-wait}.
  *   <li>{@link org.bowline.spi.shell.LogCommand}: prints a log; adds {@code -n} and {@code -f}.
  *   <li>{@link org.bowline.spi.shell.WordCompleter}: tab completion, for Karaf's {@code @Completion}.
  * </ul>
@@ -63,7 +64,7 @@
  */
 @Header(name = "Karaf-Commands", value = "${@package}")
 @NullMarked
-@Version("1.0.0")
+@Version("1.1.0")
 package org.bowline.spi.shell;
 
 import org.jspecify.annotations.NullMarked;

@@ -21,6 +21,7 @@ import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.ConfirmedCommand;
 import org.bowline.spi.shell.DetailCommand;
 import org.bowline.spi.shell.ListingCommand;
+import org.bowline.spi.shell.OperationCommand;
 import org.bowline.spi.shell.PlanText;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
@@ -198,13 +199,10 @@ public final class VolumeCommands {
     }
 
     /** A command that gives claims new volumes. */
-    public abstract static class ReplaceCommand extends ConfirmedCommand {
+    public abstract static class ReplaceCommand extends OperationCommand {
         @Option(name = "--node", description = "The node for the new volumes. By default, one is chosen for you.")
         @Completion(WordCompleter.HostName.class)
         String node = "";
-
-        @Option(name = "--no-wait", description = "Returns once the operation has started. Follow it with op:watch.")
-        boolean noWait;
 
         @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM, from volume:list.")
         @Completion(Namespace.class)
@@ -216,11 +214,7 @@ public final class VolumeCommands {
             Plan plan = service(Replacements.class).prepare(request).plan();
             return confirmAndRun(out, plan, "Continue?", approval -> {
                 Run<Job> run = service(Replacements.class).start(request, approval, out.actor());
-                if (noWait) {
-                    return "Started the operation " + run.id() + ".";
-                }
-                awaitOperation(out, run.id(), SnapshotRefusals.FAILED);
-                return run.state().title() + ": completed.";
+                return follow(out, run.id(), SnapshotRefusals.FAILED);
             });
         }
     }
