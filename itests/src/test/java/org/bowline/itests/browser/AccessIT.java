@@ -206,6 +206,20 @@ class AccessIT {
 
     @Test
     @Order(6)
+    void aBackupKeyThatWasNeverShownIsNotActivated() throws IOException {
+        ui.go("/host").signInAgain(PASSWORD);
+        ui.press("Back up");
+
+        assertThat(ui.pressAndEscape("Create key", "/site/backup/keys")).isBetween(200, 299);
+
+        assertThat(alpha.rest().get("/site/backup/status").required("publicKeys"))
+                .isEmpty();
+        ui.press("Back up");
+        ui.see("not encrypted", "Create key");
+    }
+
+    @Test
+    @Order(7)
     void aBackupIsDownloadedAndRestored() throws IOException {
         ui.go("/host").signInAgain(PASSWORD);
         ui.press("Back up");

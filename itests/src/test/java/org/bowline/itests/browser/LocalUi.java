@@ -256,6 +256,23 @@ final class LocalUi {
         page.unrouteAll();
     }
 
+    /**
+     * Presses a dialog's button, and closes the dialog with Escape while the request is delayed. Returns its status.
+     */
+    int pressAndEscape(String button, String path) {
+        String pattern = "**/api/v1" + path;
+        List<Route> delayed = new ArrayList<>();
+        page.route(pattern, delayed::add);
+        press(button);
+        page.waitForCondition(() -> !delayed.isEmpty());
+        key("Escape");
+        assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
+        int status =
+                page.waitForResponse(pattern, () -> delayed.get(0).resume()).status();
+        page.unrouteAll();
+        return status;
+    }
+
     /** The URL of the page's script. */
     String script() {
         return page.locator("script[src]").getAttribute("src");

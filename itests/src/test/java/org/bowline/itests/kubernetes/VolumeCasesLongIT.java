@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.bowline.itests.Agent;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.Test;
 /** Combinations of operations that could lose data. Each test can run alone; those that shrink the site come last. */
 class VolumeCasesLongIT extends RowsScenario {
     private static final String ROOT = "/var/lib/bowline-volumes";
+    private static final int PARTIAL_FAILURE = 9;
+
+    private Path key;
 
     @Test
     @Order(1)
@@ -39,6 +43,52 @@ class VolumeCasesLongIT extends RowsScenario {
 
     @Test
     @Order(2)
+    void aBackupOutlastsAnOutageOfTheApi() throws Exception {
+        begin("outage", edge(2));
+        String command = prepareBackup();
+        FutureTask<String> backup = new FutureTask<>(() -> shell(0, command));
+        Path log = edge(1).base().resolve("log/bowline.log");
+
+        site.on(edge(1), "pkill -STOP -x kube-apiserver");
+        try {
+            new Thread(backup, "site-backup").start();
+            eventually(() -> assertThat(Files.readString(log)).containsPattern("Cannot back up \\S+; will retry"));
+        } finally {
+            site.on(edge(1), "pkill -CONT -x kube-apiserver");
+        }
+        backup.get();
+
+        assertThat(readBackup("verify", "")).contains("is intact").doesNotContain("Incomplete");
+        assertThat(rowsInBackup()).hasContent("one");
+        site.awaitSettled();
+    }
+
+    @Test
+    @Order(3)
+    void aBackupTakesALostVolumeFromItsSnapshotOnlyOnRequest() throws Exception {
+        begin("incomplete", edge(2));
+        snapshot(namespace);
+        String command = prepareBackup();
+        String gap = "The volume of incomplete/data lacks the changes since";
+
+        site.powerOff(edge(2));
+        try {
+            awaitVolume(claim(), "unavailable");
+            assertThat(shell(REFUSED, command)).contains("--allow-incomplete");
+            assertThat(backupFile()).doesNotExist();
+            assertThat(shell(PARTIAL_FAILURE, command + " --allow-incomplete")).contains(gap);
+        } finally {
+            site.powerOn(edge(2));
+        }
+        site.awaitSettled();
+        awaitRows("one");
+
+        assertThat(readBackup("verify", "")).contains("is intact", "Incomplete: " + gap);
+        assertThat(rowsInBackup()).hasContent("one");
+    }
+
+    @Test
+    @Order(4)
     void anEmptyVolumeDoesNotExpireTheDataThatItReplaced() throws Exception {
         configure("keepHourly", 0);
         configure("keepDaily", 0);
@@ -61,7 +111,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(3)
+    @Order(5)
     void aQuotaIsFoundBeforeTheClaimIsDeleted() throws Exception {
         begin("limited", edge(2));
         String name = snapshot(namespace);
@@ -81,7 +131,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void aVolumeMovesOnlyToANodeThatCanRunItsPod() throws Exception {
         begin("placed", edge(1));
         kubectl("cordon edge-2");
@@ -98,7 +148,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     void aBusyVolumeMovesDespiteThePauseLimit() throws Exception {
         configure("maxPauseSeconds", 1);
         begin("busy", edge(1));
@@ -113,7 +163,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     void restoredDataGetsThePasswordThatItWasWrittenWith() throws Exception {
         Path chart = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/vault");
         site.helm(
@@ -140,7 +190,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     void ephemeralVolumesAreDeletedWithTheirPods() throws Exception {
         apply("ephemeral.yaml", Map.of());
         kubectl("wait job/scratch --for=condition=Complete --timeout=180s");
@@ -163,7 +213,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(8)
+    @Order(10)
     void claimsKeepTheirCurrentVolumesAfterAnEtcdRestore() throws Exception {
         begin("moved", edge(1));
         begin("restored", edge(2));
@@ -188,7 +238,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(9)
+    @Order(11)
     void aLostHostIsReplacedOnceAndItsLaterOfferNamesTheLoss() throws Exception {
         begin("lost", edge(3));
         snapshot(namespace);
@@ -229,7 +279,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(10)
+    @Order(12)
     void aNodeLeavesOnlyWithoutItsVolumes() throws Exception {
         begin("leaving", edge(3));
         inPod("head -c 20000000 /dev/urandom >/data/big");
@@ -255,15 +305,16 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(13)
     void theDataOfADeletedClusterIsSnapshottedBackedUpAndAdopted() throws Exception {
         begin("adopted", edge(2));
         String volume = volume();
 
-        shell(0, "cluster:delete --wait 300 -y");
+        assertThat(shell(0, "cluster:delete --wait 300 -y")).contains("volume:list");
 
         assertThat(shell(0, "volume:extract adopted " + awaitLastSnapshot(volume) + " /rows"))
                 .isEqualTo("one\n");
+        shell(0, prepareBackup());
         assertThat(rowsInBackup()).hasContent("one");
         createCluster(edge(2));
         deploy(namespace, edge(2));
@@ -271,14 +322,28 @@ class VolumeCasesLongIT extends RowsScenario {
         assertThat(volume()).isEqualTo(volume);
     }
 
-    /** Backs up the site, and extracts the file without an agent. */
-    private Path rowsInBackup() throws Exception {
-        Path key = save("site.key", shell(edge(1), "site:backup-key"));
-        Path backup = key.resolveSibling("site.age");
-        Path rows = key.resolveSibling("rows");
-        shell(0, "site:backup-key --activate", Files.readString(key));
-        shell(0, "site:backup -o " + backup);
-        shell(edge(1), "backup extract %s --key %s %s /rows -o %s".formatted(backup, key, claim(), rows));
+    private Path backupFile() {
+        return site.lab().directory().resolve("site.age");
+    }
+
+    /** Activates a key if there is none, and returns the command that backs up the site. */
+    private String prepareBackup() throws Exception {
+        if (key == null) {
+            key = save("site.key", shell(edge(1), "site:backup-key"));
+            shell(0, "site:backup-key --activate", Files.readString(key));
+        }
+        cleanups.push(() -> Files.deleteIfExists(backupFile()));
+        return "site:backup -o " + backupFile();
+    }
+
+    /** Runs a command that needs no agent. */
+    private String readBackup(String verb, String arguments) throws IOException {
+        return shell(edge(1), "backup %s %s --key %s %s".formatted(verb, backupFile(), key, arguments));
+    }
+
+    private Path rowsInBackup() throws IOException {
+        Path rows = backupFile().resolveSibling(namespace + ".rows");
+        readBackup("extract", claim() + " /rows -o " + rows);
         return rows;
     }
 }
