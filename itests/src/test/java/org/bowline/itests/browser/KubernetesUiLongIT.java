@@ -117,7 +117,7 @@ class KubernetesUiLongIT {
 
     private static void delete(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
         ui.press("Delete");
-        ui.see("Volume default/notes");
+        ui.see("default/notes", "stays on edge-1, and gets a last snapshot");
         ui.look("kubernetes-delete");
         ui.press("Confirm");
         await().atMost(Site.TIMEOUT).until(() -> Files.notExists(host.base().resolve("data/kubernetes/node")));
