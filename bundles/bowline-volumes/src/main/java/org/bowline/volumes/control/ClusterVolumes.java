@@ -62,9 +62,11 @@ public record ClusterVolumes(
         };
     }
 
-    /** Returns whether a volume has yet to be restored from a site backup. */
+    /** Returns whether a volume is current, and has yet to be restored from a site backup. */
     public boolean awaitsBackup(Source volume) {
-        return snapshots.newestIs(volume, Trigger.BACKUP);
+        return snapshots.newestIs(volume, Trigger.BACKUP)
+                && volumes.in(volume.namespace()).stream()
+                        .anyMatch(one -> one.isCurrent() && one.source().equals(volume));
     }
 
     /** Returns false while a host is still fetching or checking a snapshot of the volume. */

@@ -92,15 +92,8 @@ public final class JobSteps implements StepAction<Job> {
     }
 
     private Outcome<Job> takeSnapshot(Job job, StepAttempt attempt) throws IOException {
-        ClusterVolumes cluster = reader.live();
-        List<Source> volumes = new ArrayList<>(cluster.volumes().bound(job.namespace()));
-        // A snapshot of the old site's files would cancel their replacement.
-        List<Source> waiting = volumes.stream().filter(cluster::awaitsBackup).toList();
-        volumes.removeAll(waiting);
+        List<Source> volumes = reader.live().volumes().bound(job.namespace());
         snapshotter.take(volumes, job.snapshot(), job.trigger(), attempt::check);
-        if (!waiting.isEmpty()) {
-            return Outcome.failed(waiting.get(0).claim() + " has not been restored from the site backup yet");
-        }
         catalog.setFailure(job.namespace(), "");
         if (job.trigger() == Trigger.MANUAL) {
             long start = System.nanoTime();

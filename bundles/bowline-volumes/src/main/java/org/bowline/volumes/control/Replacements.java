@@ -229,7 +229,8 @@ public final class Replacements {
     /** No pod can run on a volume that waits for its backup, so a long delay would only prolong the outage. */
     private Duration retryDelay(List<Run<Job>> failures) throws IOException {
         ClusterVolumes cluster = reader.cached();
-        boolean awaitsBackup = failures.get(0).state().oldVolumes().stream().anyMatch(cluster::awaitsBackup);
-        return awaitsBackup && failures.size() <= QUICK_RETRIES ? QUICK_RETRY_DELAY : RETRY_DELAY;
+        boolean fromBackup = failures.get(0).state().oldVolumes().stream()
+                .anyMatch(volume -> cluster.snapshots().newestIs(volume, Snapshot.Trigger.BACKUP));
+        return fromBackup && failures.size() <= QUICK_RETRIES ? QUICK_RETRY_DELAY : RETRY_DELAY;
     }
 }

@@ -120,8 +120,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
             boolean restorable = volume.isBound()
                     && volume.fault() != Fault.SUPERSEDED
                     && cluster.snapshots().newest(source).isPresent();
-            if ((volume.isCurrent() && cluster.awaitsBackup(source))
-                    || (automatic && restorable && lost.contains(source.host()))) {
+            if (cluster.awaitsBackup(source) || (automatic && restorable && lost.contains(source.host()))) {
                 due.add(source);
             }
         }

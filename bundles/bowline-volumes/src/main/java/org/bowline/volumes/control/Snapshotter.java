@@ -51,10 +51,12 @@ public final class Snapshotter {
 
     /**
      * Snapshots those volumes of one namespace that have no snapshot of that name. A failing host does not stop the
-     * others.
+     * others, and neither does a volume that awaits its restore from a site backup.
      */
     void take(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+        List<Source> waiting = awaitingBackup(volumes);
         Map<HostId, List<Source>> byHost = volumes.stream()
+                .filter(volume -> !waiting.contains(volume))
                 .filter(volume -> catalog.index().named(volume, name).isEmpty())
                 .collect(Collectors.groupingBy(Source::host));
         IOException failure = null;
@@ -67,6 +69,21 @@ public final class Snapshotter {
         }
         if (failure != null) {
             throw failure;
+        }
+        refuseIfAny(waiting);
+    }
+
+    /** A snapshot of the old site's files would cancel their replacement. Once replaced, they get a last snapshot. */
+    private List<Source> awaitingBackup(List<Source> volumes) throws RefusedException {
+        ClusterVolumes recorded = reader.withoutCluster();
+        return volumes.stream().filter(recorded::awaitsBackup).toList();
+    }
+
+    private static void refuseIfAny(List<Source> waiting) throws RefusedException {
+        if (!waiting.isEmpty()) {
+            throw new RefusedException(
+                    SnapshotRefusals.FAILED,
+                    waiting.get(0).claim() + " has not been restored from the site backup yet");
         }
     }
 
@@ -106,6 +123,7 @@ public final class Snapshotter {
                             .withOrigin(origin));
         }
         watcher.check();
+        refuseIfAny(awaitingBackup(volumes)); // the import may have finished in the meantime
         record(checked, name, trigger);
     }
 

@@ -18,6 +18,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.json.Json;
 import org.bowline.volumes.SnapshotBackupPart;
+import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
@@ -224,5 +225,22 @@ class VolumeBackupApiIT extends VolumeScenario {
         assertThat(finish()).contains(original.claim(), "site backup");
         assertThat(a.reader.cached().awaitsBackup(original)).isTrue();
         assertThat(a.catalog.index().newest(other)).isPresent();
+    }
+
+    @Test
+    void theOldFilesGetNoSnapshotUntilTheBackupHasReplacedThem() throws Exception {
+        List<Source> volumes = List.of(original);
+        Map<Source, Snapshot.Contents> imported =
+                Map.of(original, snapshot("first").contents());
+        Watcher importing = () -> a.snapshotter.record(imported, "backup", Trigger.BACKUP);
+
+        assertRefused(SnapshotRefusals.FAILED, () -> a.snapshotter.take(volumes, "1", Trigger.SCHEDULED, importing));
+        assertRefused(SnapshotRefusals.FAILED, () -> a.snapshotter.take(volumes, "2", Trigger.RELEASED, () -> {}));
+
+        await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
+        start(Job.Type.RESTORE, "");
+        assertThat(finish()).isEmpty();
+        a.snapshotter.take(volumes, "last", Trigger.RELEASED, () -> {});
+        assertThat(a.catalog.index().named(original, "last")).isPresent();
     }
 }
