@@ -12,13 +12,15 @@ import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotIndex;
+import org.bowline.volumes.state.SnapshotRefusals;
 
 /** The snapshots that a request deletes, and its description for the user. */
 record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
     /**
      * Plans a deletion. A pure function.
      *
-     * @throws RefusedException {@code NOT_FOUND} unless the namespace has a snapshot with each name
+     * @throws RefusedException {@code NOT_FOUND} unless the namespace has a snapshot with each name, or
+     *     {@link SnapshotRefusals#AWAITS_BACKUP}
      */
     static SnapshotDeletion of(ClusterVolumes cluster, String namespace, List<String> names) throws RefusedException {
         SnapshotIndex index = cluster.snapshots();
@@ -35,6 +37,11 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
         Set<String> claims = new TreeSet<>();
         for (Snapshot snapshot : deleted) {
             String claim = snapshot.source().claim();
+            // Only this snapshot keeps pods from mounting what the old site has left on the host.
+            if (snapshot.trigger() == Snapshot.Trigger.BACKUP && cluster.awaitsBackup(snapshot.source())) {
+                throw new RefusedException(
+                        SnapshotRefusals.AWAITS_BACKUP, claim + " still needs the snapshot " + snapshot.name());
+            }
             claims.add(claim);
             plan.change("", "The snapshot " + snapshot.name() + " of " + claim + " is deleted from all hosts");
             plan.basedOn(Long.toString(snapshot.number()));

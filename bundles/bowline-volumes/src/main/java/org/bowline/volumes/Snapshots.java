@@ -103,7 +103,8 @@ public final class Snapshots {
     /**
      * Describes a {@link #delete}.
      *
-     * @throws RefusedException {@code NOT_FOUND} or {@link SnapshotRefusals#BUSY}
+     * @throws RefusedException {@code NOT_FOUND}, {@link SnapshotRefusals#BUSY} or
+     *     {@link SnapshotRefusals#AWAITS_BACKUP}
      */
     public Plan planDelete(String namespace, List<String> names) throws RefusedException {
         return deletion(namespace, names).plan();

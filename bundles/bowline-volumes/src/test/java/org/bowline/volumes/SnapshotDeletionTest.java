@@ -1,6 +1,7 @@
 package org.bowline.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.bowline.volumes.TestCluster.A;
 import static org.bowline.volumes.TestCluster.B;
 import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
@@ -78,5 +79,17 @@ class SnapshotDeletionTest {
 
         cluster.volumes.removeIf(volume -> volume.source().equals(old));
         assertThat(plan().warnings()).isEmpty();
+    }
+
+    @Test
+    void theSnapshotFromABackupIsKeptUntilItsVolumeIsNoLongerCurrent() throws RefusedException {
+        cluster.add(Snapshot.Trigger.BACKUP, 1, A);
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(this::plan)
+                .matches(refused -> refused.reason().code().equals("volume-awaits-backup"));
+
+        cluster.volumes.clear();
+        assertThat(cluster.addVolume("shop/data", A, Use.REPLACED)).isEqualTo(cluster.data);
+        assertThat(plan().changes()).hasSize(1);
     }
 }

@@ -13,6 +13,11 @@ public final class SnapshotRefusals {
             409,
             "Another operation on these volumes is running",
             "Wait for it to finish, or cancel it with op:cancel.");
+    public static final RefusalType AWAITS_BACKUP = RefusalType.of(
+            "volume-awaits-backup",
+            409,
+            "The volume has not been restored from the site backup yet",
+            "Wait for the restore; see volume:list. If you do not need the data, first run volume:reset or volume:delete.");
     public static final RefusalType NO_COPY = RefusalType.of(
             "snapshot-unavailable",
             409,
