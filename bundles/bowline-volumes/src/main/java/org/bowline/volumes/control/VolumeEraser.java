@@ -115,15 +115,25 @@ public final class VolumeEraser {
     }
 
     private void eraseFiles(Source volume) throws IOException {
+        // The rest can take an hour, and a new claim must not get the volume in that time.
+        onHost(volume, () -> hosts.beginErase(volume));
+        ClaimRecord record = records.get(volume.claim()).orElse(null);
+        if (record != null && record.isCurrent(volume.volume())) {
+            records.replace(record, record.erasing());
+        }
+        onHost(volume, () -> hosts.erase(volume));
+        inventories.put(volume.host(), hosts.list(volume.host())); // or it would be listed as unrecorded for a moment
+    }
+
+    private void onHost(Source volume, Audit.Work request) throws RefusedException {
         try {
-            hosts.erase(volume);
+            request.run();
         } catch (IOException e) {
             throw new RefusedException(
                     NOT_ERASED,
                     group.view().name(volume.host()) + " did not confirm the deletion: " + SnapshotRefusals.detail(e),
                     e);
         }
-        inventories.put(volume.host(), hosts.list(volume.host())); // or it would be listed as unrecorded for a moment
     }
 
     private Volume erasable(String id) throws IOException {

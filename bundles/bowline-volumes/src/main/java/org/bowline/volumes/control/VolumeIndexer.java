@@ -35,8 +35,8 @@ final class VolumeIndexer {
                 inventory.volumes().forEach(volume -> indexer.stored.put(new Location(host, volume.id()), volume)));
         objects.claims().all().forEach(claim -> indexer.claimed.add(PersistentVolumes.volumeName(claim)));
         for (ClaimRecord record : records) {
-            indexer.addCurrent(record, objects);
             record.predecessors().forEach(version -> indexer.add(record, version, Use.REPLACED, Fault.NONE));
+            indexer.addCurrent(record, objects); // last, because a claim may refer to a volume that is being erased
         }
         indexer.stored.forEach(indexer::addIfUnrecorded);
         return new VolumeIndex(indexer.volumes.values());

@@ -69,6 +69,7 @@ public final class VolumeHosts implements ProtocolHandler {
         CREATE_EPHEMERAL,
         SEAL,
         DISCARD,
+        BEGIN_ERASE,
         ERASE
     }
 
@@ -139,6 +140,11 @@ public final class VolumeHosts implements ProtocolHandler {
         change(Method.DISCARD, volume);
     }
 
+    /** Like {@link #erase}, but returns as soon as the data is unusable. */
+    public void beginErase(Source volume) throws IOException {
+        change(Method.BEGIN_ERASE, volume);
+    }
+
     /** Erases a volume's data unless it is mounted. Has no effect if it does not exist. */
     public void erase(Source volume) throws IOException {
         for (int turn = 0; turn < MAX_ERASE_TURNS && !Thread.currentThread().isInterrupted(); turn++) {
@@ -190,8 +196,9 @@ public final class VolumeHosts implements ProtocolHandler {
         if (method == Method.SEAL) {
             return isSealed(id);
         }
-        if (method == Method.DISCARD || method == Method.ERASE) {
-            if (!local.erase(id, method == Method.ERASE ? EnumSet.allOf(Stage.class) : DISPOSABLE, ERASE_TURN)) {
+        if (method == Method.DISCARD || method == Method.BEGIN_ERASE || method == Method.ERASE) {
+            Set<Stage> allowed = method == Method.DISCARD ? DISPOSABLE : EnumSet.allOf(Stage.class);
+            if (!local.erase(id, allowed, method == Method.BEGIN_ERASE ? Duration.ZERO : ERASE_TURN)) {
                 return false;
             }
         } else {

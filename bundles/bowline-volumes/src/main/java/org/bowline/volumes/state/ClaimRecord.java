@@ -55,6 +55,13 @@ public record ClaimRecord(
         return new ClaimRecord(claim, generation, current, erased, bytes, predecessors);
     }
 
+    /** Returns the record while the current volume is being erased. That stays listed as a predecessor. */
+    public ClaimRecord erasing() {
+        List<Version> replaced = new ArrayList<>(predecessors);
+        replaced.add(0, current);
+        return new ClaimRecord(claim, generation, current, true, capacity, replaced);
+    }
+
     /** Returns the record after one of its volumes has been erased. */
     public ClaimRecord without(String id) {
         List<Version> remaining = predecessors.stream()
