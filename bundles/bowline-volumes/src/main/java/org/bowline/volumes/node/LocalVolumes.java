@@ -217,8 +217,7 @@ public final class LocalVolumes {
             return false;
         }
         synchronized (this) {
-            FileTree.delete(directory(id));
+            return TreeDeletion.deleteWhile(directory(id), () -> true); // the description goes after the files
         }
-        return true;
     }
 }
