@@ -178,7 +178,11 @@ final class PlanBuilder {
         List<Volume> erased = volumes.stream()
                 .filter(volume -> claims.contains(volume.claimName()))
                 .toList();
-        addVolumes(erased, "erased");
+        List<Volume> unlinked = erased.stream()
+                .filter(volume -> volume.hostName().equals(volume.host().value()))
+                .toList();
+        addVolumes(erased.stream().filter(volume -> !unlinked.contains(volume)).toList(), "erased");
+        addVolumes(unlinked, "no longer listed, but its files stay on the unlinked host");
         addVolumes(volumes.stream().filter(volume -> !erased.contains(volume)).toList(), "kept");
         if (!erased.isEmpty()) {
             warn("Any snapshots of the erased volumes are kept until you delete them");

@@ -256,4 +256,11 @@ class PlanTest {
 
         assertThat(plan.changes()).extracting(Plan.Change::note).contains("unknown size on b");
     }
+
+    @Test
+    void aVolumeOnAnUnlinkedHostIsNotListedAsErased() {
+        Plan plan = erasing(new Volume("a", "shop/rows", HOST, HOST.value(), Optional.empty()));
+
+        assertThat(section(plan, "Volumes")).singleElement().asString().contains("files stay");
+    }
 }

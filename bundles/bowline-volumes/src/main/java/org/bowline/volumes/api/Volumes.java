@@ -36,6 +36,7 @@ public interface Volumes {
      * A volume. While it is current, the next claim with the same name gets it automatically, even in a new cluster.
      *
      * @param id the name of its PersistentVolume
+     * @param hostName the host's id if it is no longer linked
      * @param bytes the approximate size of its files; empty until its host has measured them
      * @param origin empty unless an application is known to have written the data
      * @param stopped why its host does not let its pods run

@@ -93,17 +93,20 @@ public final class VolumeEraser {
     }
 
     /**
-     * Erases a volume's files, and returns the plan that was carried out. Its snapshots are kept.
+     * Erases a volume's files, and returns a description of the result. Its snapshots are kept.
      *
      * @throws RefusedException like {@link #plan}, {@code PLAN_CHANGED} or {@link #NOT_ERASED}
      */
-    public Plan erase(String id, Approval approval, Actor actor) throws IOException {
+    public String erase(String id, Approval approval, Actor actor) throws IOException {
         Volume volume = erasable(id);
-        Plan plan = describe(volume);
-        approval.check(plan);
+        approval.check(describe(volume));
         Source source = volume.source();
-        audit.run(actor, "volume.delete", id, "Erased the data of " + source.claim(), () -> {
-            if (isLinked(source.host())) {
+        boolean linked = isLinked(source.host());
+        String result = linked
+                ? "Erased a volume of " + source.claim()
+                : "Removed a volume of " + source.claim() + " from the list. Its files stay on the unlinked host";
+        audit.run(actor, "volume.delete", id, result, () -> {
+            if (linked) {
                 eraseFiles(source);
             }
             Optional<ClaimRecord> record = records.get(source.claim());
@@ -111,7 +114,7 @@ public final class VolumeEraser {
                 records.replace(record.get(), record.get().without(id));
             }
         });
-        return plan;
+        return result;
     }
 
     private void eraseFiles(Source volume) throws IOException {

@@ -297,9 +297,9 @@ public final class VolumeCommands {
             if (!typed.equals(claim)) {
                 throw new UsageException("Nothing was erased. To erase the volume, add --confirm " + claim);
             }
-            service(VolumeEraser.class).erase(id, Approval.of(plan), out.actor());
+            String result = service(VolumeEraser.class).erase(id, Approval.of(plan), out.actor());
             if (isHumanReadable()) {
-                out.line("Erased the volume %s.", id);
+                out.line("%s.", result);
             }
             return OK;
         }

@@ -7,13 +7,19 @@ import static org.bowline.volumes.control.Fixtures.assertRefused;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.rpc.Rpc;
+import org.bowline.testkit.CommandRunner;
 import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.shell.VolumeCommands;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,9 +66,8 @@ class VolumeEraserApiIT extends VolumeScenario {
 
         assertThat(remains).doesNotExist();
         assertThat(rows(next)).exists();
-        await().untilAsserted(() -> assertThat(a.reader.recorded().all())
-                .extracting(Volume::source)
-                .containsExactly(next));
+        await().untilAsserted(() ->
+                assertThat(a.reader.recorded().all()).extracting(Volume::source).containsExactly(next));
     }
 
     @Test
@@ -74,5 +79,18 @@ class VolumeEraserApiIT extends VolumeScenario {
         api.resource(claim).create();
 
         assertThat(a.reader.live().volumes().all()).extracting(Volume::fault).containsExactly(Fault.MISSING);
+    }
+
+    @Test
+    void aVolumeOnAnUnlinkedHostIsNotReportedAsErased() throws Exception {
+        long link = a.agent.group.view().member(b.id).orElseThrow().link();
+        a.agent.group.setDesiredVoters(Set.of(a.id));
+        a.agent.group.commit(Commit.of(USER, new Change.Expel(b.id, link)));
+        CommandRunner shell = new CommandRunner(List.of(VolumeCommands.Delete.class), a.eraser);
+
+        var result = shell.run("volume:delete", original.volume(), "--confirm", original.claim());
+
+        assertThat(result.out()).contains("from the list").doesNotContain("Erased");
+        assertThat(rows(original)).hasContent("first");
     }
 }
