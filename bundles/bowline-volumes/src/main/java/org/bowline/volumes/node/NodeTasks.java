@@ -219,7 +219,8 @@ public final class NodeTasks implements ProtocolHandler {
         } catch (RefusedException | InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
-            throw new IOException("The request to " + group.view().name(host) + " failed: " + e.getMessage(), e);
+            String cause = SnapshotRefusals.detail(e, host, group.view());
+            throw new IOException("The request to " + group.view().name(host) + " failed: " + cause, e);
         }
     }
 

@@ -305,7 +305,9 @@ public final class Replicator implements ProtocolHandler {
                     throw e;
                 }
                 problem = new IOException(
-                        "cannot fetch from " + group.view().name(source) + ": " + SnapshotRefusals.detail(e), e);
+                        "cannot fetch from " + group.view().name(source) + ": "
+                                + SnapshotRefusals.detail(e, source, group.view()),
+                        e);
             }
         }
     }

@@ -166,9 +166,16 @@ public final class VolumeHosts implements ProtocolHandler {
     }
 
     private <T> T call(HostId host, Method method, Object argument, Class<T> type) throws IOException {
-        return host.equals(group.view().self())
-                ? type.cast(execute(host, Rpc.Request.of(method, argument)))
-                : rpc.call(host, method, argument, type);
+        if (host.equals(group.view().self())) {
+            return type.cast(execute(host, Rpc.Request.of(method, argument)));
+        }
+        try {
+            return rpc.call(host, method, argument, type);
+        } catch (RefusedException | InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(SnapshotRefusals.detail(e, host, group.view()), e);
+        }
     }
 
     @Override

@@ -263,4 +263,15 @@ class InterferenceApiIT extends VolumeScenario {
 
         await().until(() -> a.catalog.failure(namespace).contains("broken"));
     }
+
+    @Test
+    void aConnectionErrorNamesTheHost() throws IOException {
+        start(Job.Type.MOVE, "c");
+        site.network.isolate(b.id);
+
+        a.step(a.steps);
+
+        assertThat(lastJob().progress().lastError()).endsWith("cannot connect to b");
+        assertThatIOException().isThrownBy(() -> a.hosts.seal(original)).withMessage("cannot connect to b");
+    }
 }
