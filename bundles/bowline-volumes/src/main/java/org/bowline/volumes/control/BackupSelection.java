@@ -223,7 +223,11 @@ public final class BackupSelection {
     private void requireNoJob() throws RefusedException {
         for (Run<Job> run : jobs.all()) {
             if (run.state().type() != Job.Type.SNAPSHOT && !earlierJobs.contains(run.id())) {
-                throw new RefusedException(SnapshotRefusals.BUSY, run.state().title());
+                String advice = run.finished() || run.state().isDecided()
+                        ? "ran during the backup. Start the backup again"
+                        : "has not switched its volumes yet. To back up now, first run op:cancel " + run.id();
+                throw new RefusedException(
+                        SnapshotRefusals.BUSY, "\"" + run.state().title() + "\" " + advice);
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.Map;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.json.Json;
+import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.state.Job;
@@ -242,5 +243,20 @@ class VolumeBackupApiIT extends VolumeScenario {
         assertThat(finish()).isEmpty();
         a.snapshotter.take(volumes, "last", Trigger.RELEASED, () -> {});
         assertThat(a.catalog.index().named(original, "last")).isPresent();
+    }
+
+    @Test
+    void aBackupNamesTheMoveToCancelAndThenIgnoresItsStuckPod() throws Exception {
+        createPod("stuck", "data");
+        String id = start(Job.Type.MOVE, "c").id();
+        advanceTo(Job.Phase.STOPPING);
+        a.step(new InterruptedSteps<>(a.steps, 10));
+        SnapshotBackupPart part = backupPart();
+        assertThatIOException().isThrownBy(part::prepareBackup).withMessageContaining("op:cancel " + id);
+
+        a.jobs.cancel(id, USER);
+
+        part.prepareBackup();
+        write(part, directory);
     }
 }
