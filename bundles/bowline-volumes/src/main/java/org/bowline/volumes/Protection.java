@@ -40,7 +40,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         Verdict verdict = switch (volume.use()) {
             case BOUND -> unavailability().orElseGet(this::protection);
             case UNUSED -> unavailability().orElseGet(this::unused);
-            case REPLACED -> Verdict.expected(State.REPLACED, "Kept until you delete it");
+            case REPLACED -> Verdict.expected(State.REPLACED, describeReplaced());
             case UNRECORDED -> unrecorded();
         };
         return status(verdict, newest(), activity);
@@ -151,6 +151,13 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         String condition =
                 outside ? ", once " + hostName() + " is a working node or you move or restore the volume" : "";
         return Verdict.expected(State.UNUSED, "A new claim with this name gets this data" + condition);
+    }
+
+    private String describeReplaced() {
+        if (!cluster.names().containsKey(volume.source().host())) {
+            return "Its host is no longer linked. To remove it from the list, use volume:delete";
+        }
+        return volume.hasFiles() ? "Kept until you delete it" : "Its host has not reported any files";
     }
 
     private Verdict unrecorded() {

@@ -12,6 +12,7 @@ import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 import java.util.EnumSet;
 import java.util.List;
 import org.bowline.api.Reason;
+import org.bowline.api.identity.HostId;
 import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.control.VolumeIndex.Fault;
@@ -242,5 +243,14 @@ class ProtectionTest {
         cluster.failing.add(B);
 
         assertThat(problem().fix()).contains("bowline backup verify", "volume:reset shop/data");
+    }
+
+    @Test
+    void aReplacedVolumeWithoutKnownFilesIsNotDescribedAsKept() {
+        setFault(Use.REPLACED, Fault.NONE);
+        assertThat(status(0, "").note()).contains("not reported any files");
+
+        cluster.addVolume("shop/data", new HostId("e".repeat(HostId.LENGTH)), Use.REPLACED);
+        assertThat(status(1, "").note()).contains("no longer linked", "volume:delete");
     }
 }
