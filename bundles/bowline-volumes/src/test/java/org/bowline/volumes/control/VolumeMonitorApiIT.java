@@ -122,4 +122,19 @@ class VolumeMonitorApiIT extends VolumeScenario {
         assertThat(status(id).state()).isEqualTo(VolumeStatus.State.UNRECORDED);
         assertThat(status(original.volume()).state()).isEqualTo(VolumeStatus.State.UNKNOWN);
     }
+
+    @Test
+    void aClaimThatStartsEmptyBesideAnUnrecordedVolumeCausesAnAlert() throws IOException {
+        claim().delete();
+        SERVER.awaitState(state -> state.claims().in(namespace).isEmpty());
+        var record = a.records.get(original.claim()).orElseThrow();
+        a.records.replace(record, record.without(original.volume()));
+
+        assertThat(createVolume("data")).isNotEqualTo(original);
+
+        assertThat(status(original.volume()).state()).isEqualTo(VolumeStatus.State.UNRECORDED);
+        assertThat(a.monitor.problems())
+                .filteredOn(SiteCheck.Finding::alert)
+                .anyMatch(finding -> finding.reason().detail().contains(original.claim()));
+    }
 }
