@@ -77,6 +77,7 @@ final class MemoryVolumes implements Volumes {
                         volume.host(),
                         volume.hostName(),
                         volume.bytes(),
+                        volume.created(),
                         Optional.of(origin),
                         volume.stopped())
                 : volume);

@@ -112,6 +112,7 @@ public final class ApplicationVolumes implements Volumes {
                 source.host(),
                 view.name(source.host()),
                 Optional.ofNullable(volume.bytes()),
+                volume.created(),
                 catalog.origins().of(source.volume()),
                 SpaceMonitor.whyStopped(source, disks, view.name(source.host())));
     }

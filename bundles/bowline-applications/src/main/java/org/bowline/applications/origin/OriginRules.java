@@ -17,6 +17,7 @@ import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.values.Values;
 import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which revision data belongs to, and whether another one suits it. Pure functions. */
@@ -43,18 +44,34 @@ public final class OriginRules {
      */
     public static boolean isAhead(Origin origin, ReleaseState state) {
         for (Stored revision : state.revisions()) {
-            boolean succeeded = state.application()
-                    .creatorOf(revision.number())
-                    .map(Finished::succeeded)
-                    .orElseGet(revision::wasDeployed);
             // An etcd snapshot from the middle of an upgrade has the revision, but its predecessor is still deployed.
             boolean applied = revision.wasDeployed() || state.deployed() == 0;
-            boolean later = succeeded && revision.createdAt().isAfter(origin.created());
+            boolean later = succeeded(revision, state) && revision.createdAt().isAfter(origin.created());
             if (applied && (later || revision.uid().equals(origin.id()))) {
                 return false;
             }
         }
         return !state.revisions().isEmpty() && isOf(origin, state.application().release());
+    }
+
+    /** Returns whether a volume got the data of another revision after the release's last successful deployment. */
+    public static boolean isRestored(Volume volume, ReleaseState state) {
+        boolean deployedSince = state.revisions().stream()
+                .filter(revision -> revision.wasDeployed() && succeeded(revision, state))
+                .anyMatch(revision -> revision.createdAt().isAfter(volume.created()));
+        Optional<String> origin = volume.origin()
+                .filter(one -> isOf(one, state.application().release()))
+                .map(Origin::id);
+        return !deployedSince
+                && origin.isPresent()
+                && !origin.equals(state.current().map(Stored::uid));
+    }
+
+    private static boolean succeeded(Stored revision, ReleaseState state) {
+        return state.application()
+                .creatorOf(revision.number())
+                .map(Finished::succeeded)
+                .orElseGet(revision::wasDeployed);
     }
 
     /** Returns the version that Bowline had installed at a time, if a claim's data has since passed to another one. */
@@ -87,6 +104,13 @@ public final class OriginRules {
             found.add("The values of " + origin.describe() + " are lost, so the passwords may not match the data");
             return found;
         }
+        found.addAll(otherPasswords(kept, revision));
+        return found;
+    }
+
+    /** Returns the {@link #mismatches} that concern passwords. */
+    static List<String> otherPasswords(KeptValues kept, Revision revision) {
+        List<String> found = new ArrayList<>();
         Map<String, String> next = revision.values().declaring(kept.secrets()).secrets();
         List<String> changed = kept.toValues().secrets().entrySet().stream()
                 .filter(secret -> !secret.getValue().equals(next.get(secret.getKey())))

@@ -70,7 +70,10 @@ public final class Origins implements VolumeUser {
         assign(ReleaseState.read(release, slice, releases), true);
     }
 
-    /** Like {@link #confirm}, but without a confirmed plan. Data that is ahead of the release keeps its origin. */
+    /**
+     * Like {@link #confirm}, but without a confirmed plan. Data keeps its origin if it is ahead of the release, or was
+     * restored with other passwords.
+     */
     public void update(ReleaseState state) throws IOException {
         assign(state, false);
     }
@@ -100,7 +103,7 @@ public final class Origins implements VolumeUser {
         Set<String> volumes = new HashSet<>();
         for (Volume volume : candidates) {
             Optional<Origin> origin = volume.origin();
-            if (confirmed || origin.isEmpty() || mayReplace(origin.get(), state, revision)) {
+            if (confirmed || origin.isEmpty() || mayReplace(volume, origin.get(), state, revision)) {
                 volumes.add(volume.id());
             }
         }
@@ -110,13 +113,22 @@ public final class Origins implements VolumeUser {
         }
     }
 
-    private boolean mayReplace(Origin origin, ReleaseState state, Revision revision) throws IOException {
+    private boolean mayReplace(Volume volume, Origin origin, ReleaseState state, Revision revision) throws IOException {
         if (!OriginRules.isOf(origin, state.application().release())) {
             // Two releases can declare one claim. They would replace each other in every round.
             return releases.cached(new ReleaseName(origin.namespace(), origin.application()))
                     .isEmpty();
         }
-        return !OriginRules.isAhead(origin, state) || compare(origin, revision).isEmpty();
+        if (OriginRules.isAhead(origin, state)) {
+            return compare(origin, revision).isEmpty();
+        }
+        if (!OriginRules.isRestored(volume, state)) {
+            return true;
+        }
+        // The running version migrates restored data, but cannot be expected to change the passwords in it.
+        Optional<KeptValues> kept = store.get(origin.id());
+        return kept.isPresent()
+                && OriginRules.otherPasswords(kept.get(), revision).isEmpty();
     }
 
     /** Returns the volumes that the deployed revision uses, but is not the origin of. */

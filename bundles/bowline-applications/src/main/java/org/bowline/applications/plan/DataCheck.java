@@ -84,7 +84,8 @@ public final class DataCheck {
                                 .formatted(volume.claimName(), volume.hostName()));
             }
             Optional<Origin> origin = volume.origin();
-            if (origin.isPresent() && (adopted || OriginRules.isAhead(origin.get(), state))) {
+            if (origin.isPresent()
+                    && (adopted || OriginRules.isAhead(origin.get(), state) || OriginRules.isRestored(volume, state))) {
                 origins.compare(origin.get(), to).forEach(text -> plan.warn(volume.claimName() + ": " + text));
             } else if (adopted) {
                 plan.warn(volume.claimName()

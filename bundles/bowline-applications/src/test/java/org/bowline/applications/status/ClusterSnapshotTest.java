@@ -7,6 +7,7 @@ import static org.bowline.applications.Fixtures.volume;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
@@ -51,7 +52,8 @@ class ClusterSnapshotTest {
                 status: {phase: Running, containerStatuses: [{name: main, state: {terminated: {exitCode: 137}}}]}
                 """);
         Reason full = new Reason("The disk is full", "Free space.");
-        Volume volume = new Volume("pv", claim, HOST, "b", Optional.empty(), Optional.empty(), Optional.of(full));
+        Volume volume = new Volume(
+                "pv", claim, HOST, "b", Optional.empty(), Instant.EPOCH, Optional.empty(), Optional.of(full));
         List<Node> nodes = List.of(new Node("b", HOST, "b", "192.0.2.2", false, true, true));
         return new ClusterSnapshot(ClusterState.of(List.of(killed)), nodes, List.of(volume))
                 .rootCause(PodState.of(killed, nodes))

@@ -1,6 +1,7 @@
 package org.bowline.volumes.api;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public interface Volumes {
      * @param id the name of its PersistentVolume
      * @param hostName the host's id if it is no longer linked
      * @param bytes the approximate size of its files; empty until its host has measured them
+     * @param created when its claim got it, for example in a restore
      * @param origin empty unless an application is known to have written the data
      * @param stopped why its host does not let its pods run
      */
@@ -47,10 +49,11 @@ public interface Volumes {
             HostId host,
             String hostName,
             Optional<Long> bytes,
+            Instant created,
             Optional<Origin> origin,
             Optional<Reason> stopped) {
         public Volume(String id, String claim, HostId host, String hostName, Optional<Long> bytes) {
-            this(id, claim, host, hostName, bytes, Optional.empty(), Optional.empty());
+            this(id, claim, host, hostName, bytes, Instant.EPOCH, Optional.empty(), Optional.empty());
         }
 
         /** Returns the claim's name without its namespace. */

@@ -83,7 +83,7 @@ record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
         List<String> mismatches = mismatches(claim, origin);
         mismatches.forEach(text -> plan.warning(claim + ": " + text).basedOn(text));
         if (!mismatches.isEmpty()) {
-            plan.warning("To run %s with its own version and values, uninstall %s, restore the snapshot, and install %s"
+            plan.warning("To run %s with its own version and values, uninstall %s, restore the snapshot, and install %s. While the passwords differ, the claim is not restored automatically"
                     .formatted(claim, origin.application(), origin.version()));
         }
     }
