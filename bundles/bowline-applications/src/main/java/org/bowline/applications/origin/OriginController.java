@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class OriginController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OriginController.class);
     private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration VERIFY_INTERVAL = Duration.ofHours(1);
 
     /** Values are stored before their origin is committed, and a site restore lists its snapshots late. */
     private static final Duration GRACE = Duration.ofHours(1);
@@ -60,6 +61,7 @@ public final class OriginController implements AutoCloseable {
     private final Map<String, Long> unusedSince = new HashMap<>();
     private @Nullable Inputs reconciled;
     private @Nullable OriginInputs updated;
+    private long verifiedAt; // nanoTime
 
     @Activate
     public OriginController(
@@ -86,6 +88,7 @@ public final class OriginController implements AutoCloseable {
         this.origins = origins;
         this.files = files;
         this.nanoTime = nanoTime;
+        verifiedAt = nanoTime.getAsLong();
         watches = List.of(group.watch(loop::wake), kubernetes.watch(loop::wake));
     }
 
@@ -107,6 +110,7 @@ public final class OriginController implements AutoCloseable {
             if (!voter) {
                 files.deleteIfDemoted(view.id());
             }
+            verifyIfDue();
             if (voter && hasCluster) {
                 reconcile(view, kubernetes.state());
             } else if (!files.ids().isEmpty()) {
@@ -118,6 +122,16 @@ public final class OriginController implements AutoCloseable {
         } catch (IOException e) {
             LOG.debug("Cannot update the values that are kept for volumes; will retry: {}", e.toString());
             return RETRY;
+        }
+    }
+
+    /** A file is otherwise read only when it is needed, and its Secret may be gone by then. */
+    private void verifyIfDue() throws IOException {
+        long now = nanoTime.getAsLong();
+        if (now - verifiedAt >= VERIFY_INTERVAL.toNanos()) {
+            verifiedAt = now;
+            reconciled = null; // so that the files that are set aside are replicated again
+            files.verify();
         }
     }
 

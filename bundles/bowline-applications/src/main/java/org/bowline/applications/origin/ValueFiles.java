@@ -75,6 +75,13 @@ public final class ValueFiles implements BackupPart {
                 .doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES));
     }
 
+    /** Repairs each damaged file from its local copy, or sets it aside and logs an error. */
+    synchronized void verify() throws IOException {
+        for (String id : ids()) {
+            read(id);
+        }
+    }
+
     synchronized void save(String id, byte[] json) throws IOException {
         byte[] nonce = random(NONCE_BYTES);
         try {

@@ -360,4 +360,21 @@ class OriginsApiIT extends ModuleFixture {
         assertThat(origins.otherVersionAt(before, claim + "-copy", origin())).isEmpty();
         assertThat(origins.otherVersionAt(Instant.now(), claim, origin())).isEmpty();
     }
+
+    @Test
+    void aDamagedFileIsRepairedWhileItsSecretStillExists() throws IOException {
+        storeRevision(1, "deployed", ROWS);
+        origins.confirm(shop);
+        String id = origin().id();
+        SERVER.awaitState(state -> ValueStore.SECRETS.list(state).contains(id));
+        try (OriginController controller = controller()) {
+            controller.round();
+            for (String suffix : List.of(".values", ".values.copy")) {
+                Files.write(host.data().resolve(files.directory()).resolve(id + suffix), new byte[40]);
+            }
+            now = Duration.ofHours(1);
+            controller.round();
+        }
+        assertThat(files.read(id)).isPresent();
+    }
 }
