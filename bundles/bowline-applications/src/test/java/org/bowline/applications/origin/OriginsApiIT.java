@@ -377,4 +377,19 @@ class OriginsApiIT extends ModuleFixture {
         }
         assertThat(files.read(id)).isPresent();
     }
+
+    @Test
+    void anOperationThatCannotUpdateTheOriginsFailsWithTheReason() throws IOException {
+        storeRevision(1, "deployed", ROWS);
+        start(uninstall());
+        Volumes service = data.requireVolumes();
+        data.bindVolumes(TestServices.proxy(Volumes.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("setOrigin")) {
+                throw new IOException("the commit failed");
+            }
+            return method.invoke(service, arguments);
+        }));
+
+        assertThat(finish(steps)).contains("the commit failed");
+    }
 }
