@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.operation.Operation;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
+import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
@@ -186,7 +187,11 @@ final class GuestbookTarget implements SafetyTarget {
         List<String> names = leader.rest().get("/kubernetes/snapshots").findValuesAsText("name");
         String snapshot = choices.pickEarlier(
                 etcdSnapshots.stream().filter(names::contains).toList());
-        operator.confirm("POST", "/kubernetes/recover", Map.of("snapshot", snapshot, "confirm", "edge"));
+        String path = "/kubernetes/recover";
+        JsonNode plan = SiteOperator.accepted(
+                leader.rest().send("POST", path + "?dryRun=true", Rest.json(Map.of("snapshot", snapshot))));
+        String phrase = plan.required("phrase").asText(); // longer if this step interrupts an upgrade
+        operator.confirm("POST", path, Map.of("snapshot", snapshot, "confirm", phrase));
         operator.prefer(leader);
     }
 

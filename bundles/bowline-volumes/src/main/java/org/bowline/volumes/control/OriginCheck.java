@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the snapshots of a restore with the applications that would run on them. Calls block on the API server. */
 record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
+    private static final String OTHER_VERSIONS = "with-other-versions";
+
     /**
      * Names the applications whose current data belongs to a revision that an etcd snapshot lacks. The plan has a
-     * phrase if one of them returns to another version.
+     * phrase if one of them returns to another version, or if a stopped module or a running operation leaves that
+     * unknown.
      *
      * @param user null while the applications module is stopped
      */
@@ -39,18 +42,32 @@ record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
                 continue;
             }
             String claim = volume.source().claim();
+            boolean newer = !origin.created().isBefore(takenAt);
+            if (user == null) {
+                warnings.add("The applications module is not running, so the versions were not compared with the data");
+                if (newer) {
+                    plan.phrase(OTHER_VERSIONS);
+                }
+            } else {
+                for (String title : user.runningOperations(volume.source().namespace())) {
+                    plan.phrase(OTHER_VERSIONS);
+                    warnings.add(
+                            "\"%s\" has not finished, so the version of its data is unknown. If you can, wait for it"
+                                    .formatted(title));
+                }
+            }
             Optional<String> other = user == null ? Optional.empty() : user.otherVersionAt(takenAt, claim, origin);
             if (other.isPresent()) {
-                plan.phrase("with-other-versions");
+                plan.phrase(OTHER_VERSIONS);
                 plan.change(
                         claim,
                         "keeps the data of %s, but version %s starts on it".formatted(origin.describe(), other.get()));
                 warnings.add("Version %s of %s/%s may damage the data. Prefer a newer etcd snapshot. %s"
                         .formatted(other.get(), origin.namespace(), origin.application(), precautions(origin)));
-            } else if (!origin.created().isBefore(takenAt)) {
+            } else if (newer) {
                 plan.basedOn(origin.id());
                 warnings.add(
-                        "%s/%s was deployed after the snapshot. If the snapshot has an earlier revision, that starts on the newer data and may damage it. %s"
+                        "%s/%s was deployed after the snapshot. If the snapshot has an earlier revision, that starts on the newer data and may damage it or have other passwords. %s"
                                 .formatted(origin.namespace(), origin.describe(), precautions(origin)));
             }
         }
@@ -83,8 +100,9 @@ record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
         List<String> mismatches = mismatches(claim, origin);
         mismatches.forEach(text -> plan.warning(claim + ": " + text).basedOn(text));
         if (!mismatches.isEmpty()) {
-            plan.warning("To run %s with its own version and values, uninstall %s, restore the snapshot, and install %s. While the passwords differ, the claim is not restored automatically"
-                    .formatted(claim, origin.application(), origin.version()));
+            plan.warning(
+                    "To run %s with its own version and values, uninstall %s, restore the snapshot, and install %s. While the passwords differ, the claim is not restored automatically"
+                            .formatted(claim, origin.application(), origin.version()));
         }
     }
 

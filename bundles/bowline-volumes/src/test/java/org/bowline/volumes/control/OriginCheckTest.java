@@ -29,6 +29,10 @@ class OriginCheckTest {
         Plan plan = OriginCheck.newerThan(
                 Instant.ofEpochSecond(100), cluster.view().volumes(), id -> Optional.ofNullable(origins.get(id)), null);
 
-        assertThat(plan.warnings()).singleElement().asString().contains("shop/till 2.0.0");
+        assertThat(plan.warnings())
+                .satisfiesExactly(
+                        text -> assertThat(text).contains("applications module is not running"),
+                        text -> assertThat(text).contains("shop/till 2.0.0", "passwords"));
+        assertThat(plan.phrase()).isEqualTo("with-other-versions");
     }
 }

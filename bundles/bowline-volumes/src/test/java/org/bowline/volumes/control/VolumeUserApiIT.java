@@ -111,4 +111,13 @@ class VolumeUserApiIT extends VolumeScenario {
         assertThat(plan.changes()).singleElement().asString().contains(original.claim(), "1.0.0", "2.0.0");
         assertThat(plan.refused()).isEmpty();
     }
+
+    @Test
+    void anEtcdRestoreDuringAnUpgradeNeedsThePhrase() {
+        operations = List.of("Upgrade shop to 2.0.0");
+        Plan plan = new NodeEvacuation(a.reader, a.jobs, a.replacements).planRestore(Instant.now());
+
+        assertThat(plan.phrase()).isEqualTo("with-other-versions");
+        assertThat(plan.warnings()).singleElement().asString().contains("Upgrade shop to 2.0.0");
+    }
 }

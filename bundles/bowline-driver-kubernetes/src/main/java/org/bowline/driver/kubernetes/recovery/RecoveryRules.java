@@ -66,7 +66,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                     .warning(
                             "All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs")
                     .warning(
-                            "Applications return to the versions and values of the snapshot, but keep their current data")
+                            "Applications return to the versions and values of the snapshot, but keep their current data. This plan does not compare passwords, and does not know what a failed upgrade has written")
                     .stays("Each claim keeps its current volume, even if it was moved or restored after the snapshot")
                     .stays("The volumes of claims that were created after the snapshot are kept as unused");
             describeData(plan, spec.assignment().name(), seed.snapshots().get(job.snapshot()), storages);
