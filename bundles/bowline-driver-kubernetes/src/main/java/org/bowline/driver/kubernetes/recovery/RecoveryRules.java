@@ -91,7 +91,8 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 .filter(one -> one.driver().equals("kubernetes"))
                 .findFirst();
         if (storage.isEmpty()) {
-            plan.warning("The volumes module is not running, so the applications with newer data are not listed");
+            plan.warning("The volumes module is not running, so the applications with newer data are not listed")
+                    .phrase(cluster + "-unchecked");
         } else if (takenAt != null) {
             Plan data = storage.get().planRestore(takenAt);
             plan.include(data);

@@ -102,7 +102,8 @@ class RecoveriesTest {
     }
 
     private Operation start(String snapshot) throws IOException {
-        return recoveries.recover(snapshot, "plant", Approval.of(recoveries.plan(snapshot)), Actor.SYSTEM);
+        Plan plan = recoveries.plan(snapshot);
+        return recoveries.recover(snapshot, plan.phrase(), Approval.of(plan), Actor.SYSTEM);
     }
 
     private RecoverySteps steps(String bootId) {
@@ -157,13 +158,19 @@ class RecoveriesTest {
 
         cluster.lost.remove(THIRD);
         assertThat(recoveries.plan(SNAPSHOT).refused().orElseThrow().detail()).contains("host-d");
-        assertRefused("recovery-refused", "plant", Approval.ANY);
+        assertRefused("recovery-refused", "plant-unchecked", Approval.ANY);
+    }
+
+    @Test
+    void aRestoreNeedsAnOverrideWhileTheDataCannotBeChecked() throws IOException {
+        assertThat(recoveries.plan(SNAPSHOT).warnings().toString()).contains("volumes module is not running");
+        assertThat(recoveries.plan(SNAPSHOT).phrase()).isEqualTo("plant-unchecked");
+        assertThat(recoveries.plan("").phrase()).isEqualTo("plant");
+        assertRefused("not-confirmed", "plant", Approval.ANY);
     }
 
     @Test
     void aRestoreDescribesTheDataThatIsNewerThanItsSnapshot() throws IOException {
-        assertThat(recoveries.plan(SNAPSHOT).warnings().toString()).contains("volumes module is not running");
-
         recoveries.storages = List.of(TestServices.proxy(
                 ClusterStorage.class,
                 (self, method, arguments) -> method.getName().equals("driver")
@@ -171,6 +178,7 @@ class RecoveriesTest {
                         : Plan.titled("").warning("newer than " + arguments[0]).build()));
 
         assertThat(recoveries.plan(SNAPSHOT).warnings()).contains("newer than " + Instant.EPOCH);
+        assertThat(recoveries.plan(SNAPSHOT).phrase()).isEqualTo("plant");
     }
 
     @Test
@@ -178,7 +186,7 @@ class RecoveriesTest {
         Approval withoutTakeover = Approval.of(recoveries.plan(SNAPSHOT));
         assertRefused("not-confirmed", "yes", withoutTakeover);
         loseQuorum();
-        assertRefused("plan-changed", "plant", withoutTakeover);
+        assertRefused("plan-changed", "plant-unchecked", withoutTakeover);
 
         assertThat(recoveries.all()).isEmpty();
         assertThat(audit.events()).hasSize(2);
@@ -214,7 +222,7 @@ class RecoveriesTest {
             recoveries.close();
         }
 
-        assertRefused("plan-changed", "plant", approval);
+        assertRefused("plan-changed", "plant-unchecked", approval);
         assertThat(requests.latest(TestCluster.ID).map(Recovery::snapshot)).contains(SNAPSHOT);
         assertThat(group.view().origin()).as("takeover").isEmpty();
     }
@@ -338,7 +346,7 @@ class RecoveriesTest {
         assertThat(recoveries.plan("").warnings()).asString().contains("had not reached host-b");
 
         cluster.id = "c2";
-        assertRefused("plan-changed", "plant", Approval.of(restore));
+        assertRefused("plan-changed", "plant-unchecked", Approval.of(restore));
     }
 
     @Test
