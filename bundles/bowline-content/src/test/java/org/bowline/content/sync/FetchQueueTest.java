@@ -241,8 +241,9 @@ class FetchQueueTest {
         try (ChunkBatch batch = store.batch()) {
             store.chunks().put(new Chunk(Digests.digest(bytes, 0, MIB), MIB), bytes, batch);
 
-            // The store's first garbage collection may still be running, and could move or delete a released chunk.
-            assertThat(fetches.status(large.value()).reason()).contains("6.0 MiB needed", "4.0 MiB free");
+            // The store's first garbage collection may be copying the chunk, which then counts twice.
+            await().untilAsserted(() ->
+                    assertThat(fetches.status(large.value()).reason()).contains("6.0 MiB needed", "4.0 MiB free"));
         }
     }
 
