@@ -155,10 +155,14 @@ final class Browser implements AutoCloseable {
         done.orTimeout(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    void press(String name) throws IOException {
+    void seeEnabled(String name) {
         await(() -> assertThat(disabled(name))
                 .as("%s is disabled: %s", name, why(name))
                 .isFalse());
+    }
+
+    void press(String name) throws IOException {
+        seeEnabled(name);
         HtmlElement button = button(name);
         interact(button::click);
     }

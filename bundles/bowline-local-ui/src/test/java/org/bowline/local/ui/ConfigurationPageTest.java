@@ -62,6 +62,7 @@ class ConfigurationPageTest extends PageTest {
         browser.press("Journal");
         browser.press("Revert Tags");
         browser.see("recorded in the journal");
+        browser.seeEnabled("Confirm"); // the plan has arrived; its request has the same path
         String revert = "/config/journal/4/revert";
         agent.state.put("slow", "POST " + revert);
         browser.press("Confirm");
