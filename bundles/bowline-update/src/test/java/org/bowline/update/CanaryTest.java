@@ -66,7 +66,7 @@ class CanaryTest {
         fleet.skip(CANARY.multipliedBy(2));
         back.countDown();
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
         assertThat(leader.rollout().reason().orElse("")).contains("is not started");
         assertThat(other.installer.orders()).isEmpty();
     }
@@ -81,11 +81,11 @@ class CanaryTest {
         canary.installer.restartClean(reason, "bowline-audit/0.0.9");
 
         awaitLane(canary, HostRollout.State.INSTALLING);
-        assertThat(leader.rollout().state()).isEqualTo(State.RUNNING);
+        leader.assertRollout(State.RUNNING);
 
         canary.installer.finishRollback(reason);
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
         assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.RETURNED);
         assertThat(other.installer.orders()).isEmpty();
     }
@@ -100,7 +100,7 @@ class CanaryTest {
         assertThat(leader.lane(other).state()).isEqualTo(HostRollout.State.WAITING);
         fleet.skip(Duration.ofMinutes(4));
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.STOPPED));
+        leader.awaitRollout(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-2 has been unreachable since it started installing");
         assertThat(other.installer.orders()).isEmpty();
 
@@ -126,7 +126,7 @@ class CanaryTest {
     void filesLeftByAFaultyReleaseDoNotBlockTheNextOne() throws Exception {
         canary.installer.gate(order -> "activation failed");
         order(release("0.1.1", 2).file("repository/notes", "bad"));
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
 
         canary.installer.gate(order -> "");
         order(release("0.1.2", 3).file("repository/notes", "rebuilt"));
@@ -150,7 +150,7 @@ class CanaryTest {
     private void awaitCompletion() {
         soon(() -> {
             fleet.skip(CANARY);
-            assertThat(leader.rollout().state()).isEqualTo(State.DONE);
+            leader.assertRollout(State.DONE);
         });
     }
 

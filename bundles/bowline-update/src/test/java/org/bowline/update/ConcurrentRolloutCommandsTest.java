@@ -72,12 +72,12 @@ class ConcurrentRolloutCommandsTest {
         Rollout paused = commandsOvertakenBy(this::finishHost).pause(ADMIN);
 
         assertThat(paused.state()).isEqualTo(State.PAUSED);
-        assertThat(leader.rollout().state()).isEqualTo(State.PAUSED);
+        leader.assertRollout(State.PAUSED);
         assertThat(leader.lane(leader).state()).isEqualTo(HostRollout.State.DONE);
 
         commandsOvertakenBy(this::finishHost).resume(ADMIN);
 
-        assertThat(leader.rollout().state()).isEqualTo(State.RUNNING);
+        leader.assertRollout(State.RUNNING);
 
         commandsOvertakenBy(this::finishHost).rollBack(Approval.ANY, ADMIN);
 
@@ -98,7 +98,7 @@ class ConcurrentRolloutCommandsTest {
 
         refused(Refusal.STALE_REVISION, () -> commands.resume(ADMIN));
 
-        assertThat(leader.rollout().state()).isEqualTo(State.STOPPED);
+        leader.assertRollout(State.STOPPED);
     }
 
     @Test
@@ -127,7 +127,7 @@ class ConcurrentRolloutCommandsTest {
         refused(Refusal.STALE_REVISION, () -> commands.cancel(id, ADMIN));
 
         assertThat(leader.rollout().id()).isEqualTo(id);
-        assertThat(leader.rollout().state()).isEqualTo(State.DONE);
+        leader.assertRollout(State.DONE);
     }
 
     @Test

@@ -48,7 +48,7 @@ class CrashTest {
     }
 
     private void assertDoneOnce() {
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         for (Fleet.Node node : List.of(leader, canary, second)) {
             assertThat(node.installer.orders()).as(node.name).hasSize(1);
             assertThat(node.installer.features()).as(node.name).isEqualTo(CONTENT_NEXT);
@@ -99,7 +99,7 @@ class CrashTest {
             assertThat(leader.lane(canary).state()).isEqualTo(HostRollout.State.RETURNED);
         });
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
         assertThat(leader.rollout().reason())
                 .contains("edge-2 rolled back: The installer did not start the installation");
         assertThat(canary.folder.resolve("order.properties")).doesNotExist();
@@ -139,7 +139,7 @@ class CrashTest {
         second.installer.sleep(false);
 
         soon(() -> assertThat(canary.lane(second).state()).isEqualTo(HostRollout.State.DONE));
-        fleet.whileTimePasses(() -> assertThat(canary.rollout().state()).isEqualTo(State.DONE));
+        fleet.whileTimePasses(() -> canary.assertRollout(State.DONE));
         assertThat(canary.rollout().id()).isEqualTo(id);
         assertThat(canary.view().history().get(0).outcome()).isEqualTo("Done on 2 of 3; not on edge-1");
         assertThat(canary.installer.orders()).hasSize(1);
@@ -201,7 +201,7 @@ class CrashTest {
         soon(() -> assertThat(canary.installer.phase()).isEqualTo("returned"));
         canary.restart();
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
         assertThat(leader.rollout().reason()).contains("edge-2 rolled back: activation failed");
         assertThat(canary.installer.orders()).hasSize(1);
         assertThat(canary.recorded()).contains("update.install failed");

@@ -52,17 +52,13 @@ class EarlierRollbackTest {
     /** Starts a rollout and waits until it reaches the given state. */
     private void roll(ReleaseBuilder builder, State state) throws Exception {
         leader.updates().start(fleet.share(builder), 0, ADMIN);
-        awaitState(state);
-    }
-
-    private void awaitState(State state) {
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(state));
+        leader.awaitRollout(state);
     }
 
     private void assertRollsBackFirstRelease() throws Exception {
         assertThat(leader.updates().planRollBack().title()).isEqualTo("Roll back bowline 0.1.1");
         leader.updates().rollBack(Approval.ANY, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(List.of(leader, follower))
                 .allMatch(node -> node.installer.features().equals(BUILT_IN));
         assertThat(leader.view().history())
@@ -76,7 +72,7 @@ class EarlierRollbackTest {
         roll(next("0.1.2", 3), State.DONE);
         Approval approval = Approval.of(leader.updates().planRollBack());
         leader.updates().rollBack(approval, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
 
         refused(Refusal.PLAN_CHANGED, () -> leader.updates().rollBack(approval, ADMIN));
 
@@ -103,7 +99,7 @@ class EarlierRollbackTest {
         follower.installer.sleep(true);
         leader.updates().cancel(leader.updates().rollBack(Approval.ANY, ADMIN), ADMIN);
         follower.installer.sleep(false);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(leader.installer.features()).isEqualTo(CONTENT_NEXT);
 
         assertRollsBackFirstRelease();
@@ -111,7 +107,7 @@ class EarlierRollbackTest {
 
     private void assertRollsBackTo(String version) throws Exception {
         leader.updates().rollBack(Approval.ANY, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(follower.installer.features()).contains("bowline-content/" + version);
     }
 
@@ -130,7 +126,7 @@ class EarlierRollbackTest {
         leader.installer.gate(order -> order.toString().contains("0.1.2") ? "activation failed" : "");
         roll(next("0.1.2", 3), State.STOPPED);
         leader.updates().rollBack(Approval.ANY, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
 
         assertRollsBackFirstRelease();
     }
@@ -149,7 +145,7 @@ class EarlierRollbackTest {
         leader.updates().start(fleet.share(fixed), 0, ADMIN);
         follower.installer.sleep(false);
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(leader.view().wanted()).containsEntry("bowline-content", "0.1.2");
         assertThat(leader.installer.orders())
                 .as("the first release was never installed on the leader")
@@ -169,7 +165,7 @@ class EarlierRollbackTest {
         leader.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
 
         soon(() -> assertThat(leader.rollout().title()).isEqualTo("rollback of bowline 0.1.1"));
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(follower.installer.orders()).isEmpty();
     }
 

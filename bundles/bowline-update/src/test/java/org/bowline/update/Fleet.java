@@ -304,6 +304,16 @@ final class Fleet implements AutoCloseable {
             return view().rollout().orElseThrow();
         }
 
+        void awaitRollout(RolloutView.State state) {
+            soon(() -> assertRollout(state));
+        }
+
+        /** Asserts the rollout's state. A failure shows the rollout's reason and the progress of each host. */
+        void assertRollout(RolloutView.State state) {
+            RolloutView rollout = rollout();
+            assertThat(rollout.state()).as("%s", rollout).isEqualTo(state);
+        }
+
         HostRollout lane(Node of) {
             return rollout().lanes().stream()
                     .filter(lane -> lane.host().equals(of.identity.id()))

@@ -63,7 +63,7 @@ class LateHostsTest {
 
     private void rollOut(State end) throws Exception {
         leader.updates().start(fleet.share(release), 0, ADMIN);
-        fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(end));
+        fleet.whileTimePasses(() -> leader.assertRollout(end));
     }
 
     private void awaitNext(Fleet.Node node) {
@@ -92,7 +92,7 @@ class LateHostsTest {
         follower.leave();
         rollOut();
         leader.updates().rollBack(Approval.ANY, ADMIN);
-        fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        fleet.whileTimePasses(() -> leader.assertRollout(State.DONE));
 
         follower.comeBack();
 
@@ -116,7 +116,7 @@ class LateHostsTest {
                                 .signed(acme)),
                         0,
                         ADMIN);
-        soon(() -> assertThat(late.rollout().state()).isEqualTo(State.DONE));
+        late.awaitRollout(State.DONE);
 
         fleet.share(release);
         late.follow(leader);
@@ -125,7 +125,7 @@ class LateHostsTest {
         assertThat(late.installer.orders().get(1)).containsEntry("features", BUILT_IN);
         assertThat(follower.installer.orders()).isEmpty();
         leader.installer.sleep(false);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         fleet.awaitUpToDate(leader);
     }
 
@@ -175,7 +175,7 @@ class LateHostsTest {
                                 .signed(acme)),
                         0,
                         ADMIN);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         assertThat(follower.installer.features()).contains("bowline-content/0.1.1", "bowline-audit/0.1.2");
         assertThat(follower.folder.resolve("repository/org/bowline/org.bowline.content/0.1.1"))
                 .as("the required files are staged again")
@@ -203,7 +203,7 @@ class LateHostsTest {
         follower.installer.sleep(false);
         follower.comeBack();
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         assertThat(follower.installer.orders()).hasSize(1);
         awaitNext(follower);
     }
@@ -218,7 +218,7 @@ class LateHostsTest {
 
         leader.updates().rollBack(Approval.ANY, ADMIN);
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         assertThat(follower.installer.features()).isEqualTo(BUILT_IN);
         assertThat(follower.installer.orders().get(1).getProperty("id")).isNotEqualTo(before);
     }
@@ -235,7 +235,7 @@ class LateHostsTest {
 
         follower.content.hold(release);
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
     }
 
     @Test
@@ -247,7 +247,7 @@ class LateHostsTest {
 
         leader.updates().start(fleet.share(release), 0, ADMIN);
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.STOPPED));
+        leader.awaitRollout(State.STOPPED);
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.DONE);
         assertThat(leader.lane(keyless).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.rollout().reason())
@@ -258,7 +258,7 @@ class LateHostsTest {
         trust(keyless);
         soon(() -> assertThat(leader.lane(keyless).state()).isEqualTo(HostRollout.State.DONE));
         leader.updates().resume(ADMIN);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
     }
 
     @Test
@@ -295,7 +295,7 @@ class LateHostsTest {
     void aHostWhoseFailureWasToleratedIsUpdatedByARepeatedRollout() throws Exception {
         follower.installer.gate(order -> "activation failed");
         leader.updates().start(fleet.share(release), 1, ADMIN);
-        fleet.whileTimePasses(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        fleet.whileTimePasses(() -> leader.assertRollout(State.DONE));
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.RETURNED);
 
         rollOut(State.ENDED);
@@ -316,7 +316,7 @@ class LateHostsTest {
         soon(() -> assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.INSTALLING));
 
         unlink(follower);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         assertThat(leader.rollout().lanes()).hasSize(1);
         leader.leave(); // the leader no longer connects to the unlinked host
         follower.installer.sleep(false);

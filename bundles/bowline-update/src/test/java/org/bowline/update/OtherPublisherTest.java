@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.update.Fleet.ADMIN;
 import static org.bowline.update.Fleet.refused;
-import static org.bowline.update.Fleet.soon;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ class OtherPublisherTest {
         fleet.awaitUpToDate(leader);
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1")), 0, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         group.forEach(node -> newco.install(node.publishers, "newco"));
         Files.delete(follower.publishers.resolve("acme.pem"));
     }
@@ -50,10 +49,6 @@ class OtherPublisherTest {
     @AfterEach
     void end() {
         fleet.close();
-    }
-
-    private void awaitState(State state) {
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(state));
     }
 
     private Digest next(ReleaseBuilder release) {
@@ -73,14 +68,14 @@ class OtherPublisherTest {
         assertThat(reason).isEqualTo(UNTRUSTED + fleet.publisher.id());
         assertThat(leader.updates().plan(without).refused().map(Reason::detail)).contains(reason);
         leader.updates().start(next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2")), 0, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
     }
 
     @Test
     void aFollowerWithoutTheOldKeyNamesTheUntrustedRelease() throws Exception {
         leader.updates().start(next(new ReleaseBuilder("0.1.2", 3)), 0, ADMIN);
 
-        awaitState(State.ENDED);
+        leader.awaitRollout(State.ENDED);
 
         assertThat(leader.rollout().reason())
                 .contains("edge-2 refused the release: " + UNTRUSTED + fleet.publisher.id());

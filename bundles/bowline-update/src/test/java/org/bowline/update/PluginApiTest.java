@@ -3,7 +3,6 @@ package org.bowline.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.update.Fleet.ADMIN;
 import static org.bowline.update.Fleet.refused;
-import static org.bowline.update.Fleet.soon;
 
 import java.nio.file.Path;
 import java.util.Set;
@@ -47,7 +46,7 @@ class PluginApiTest {
 
     private void roll(Digest release) throws Exception {
         leader.updates().start(release, 0, ADMIN);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(RolloutView.State.DONE));
+        leader.awaitRollout(RolloutView.State.DONE);
     }
 
     @Test

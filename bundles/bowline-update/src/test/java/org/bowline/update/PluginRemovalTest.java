@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.update.Fleet.ADMIN;
 import static org.bowline.update.Fleet.CONTENT_NEXT;
 import static org.bowline.update.Fleet.refused;
-import static org.bowline.update.Fleet.soon;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +45,7 @@ class PluginRemovalTest {
     }
 
     private void awaitDone() {
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(RolloutView.State.DONE));
+        leader.awaitRollout(RolloutView.State.DONE);
     }
 
     @Test
@@ -79,7 +78,7 @@ class PluginRemovalTest {
 
         leader.updates().remove("acme-plugin", Approval.ANY, ADMIN);
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(RolloutView.State.ENDED));
+        leader.awaitRollout(RolloutView.State.ENDED);
         assertThat(leader.installer.features()).contains("acme-plugin/1.0.0");
     }
 

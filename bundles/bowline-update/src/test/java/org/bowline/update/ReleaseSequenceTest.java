@@ -49,7 +49,7 @@ class ReleaseSequenceTest {
     void anOlderReleaseIsRefusedUnlessItsPublisherAllowedIt() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         host.updates().start(fleet.share(next("0.1.5", 5)), 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
 
         Digest older = fleet.share(next("0.1.4", 4));
         String detail = refused(Refusal.RELEASE_OLDER, () -> host.updates().start(older, 0, ADMIN))
@@ -59,7 +59,7 @@ class ReleaseSequenceTest {
         assertThat(host.installer.orders()).hasSize(1);
 
         host.updates().start(fleet.share(next("0.1.3", 3).older()), 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.installer.features()).contains("bowline-content/0.1.3");
     }
 
@@ -67,7 +67,7 @@ class ReleaseSequenceTest {
     void aRebuiltModuleNeedsANewVersion() throws Exception {
         Fleet.Node host = fleet.host("edge-1");
         host.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         String bundle = "org.bowline.content";
         byte[] rebuilt = ReleaseBuilder.jar(bundle + ";singleton:=true", "0.1.1");
 
@@ -84,7 +84,7 @@ class ReleaseSequenceTest {
                                 .module("bowline-audit", "0.1.3")),
                         0,
                         ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.installer.features()).contains("bowline-audit/0.1.3");
     }
 
@@ -92,14 +92,14 @@ class ReleaseSequenceTest {
     void aHostRemembersTheHighestSequenceItself() throws Exception {
         Fleet.Node host = fleet.host("edge-2");
         host.updates().start(fleet.share(next("0.1.5", 5)), 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         Fleet.Node leader = fleet.host("edge-1");
         host.follow(leader);
         soon(() -> assertThat(host.installer.features()).isEqualTo(BUILT_IN));
         fleet.awaitUpToDate(leader);
 
         leader.updates().start(fleet.share(next("0.1.4", 4)), 0, ADMIN);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
         assertThat(leader.lane(host).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.rollout().reason().orElseThrow())
                 .contains("edge-2", "bowline 0.1.4", "sequence number 4", "sequence number 5");
@@ -107,7 +107,7 @@ class ReleaseSequenceTest {
         assertThat(leader.installer.orders()).isEmpty();
 
         leader.updates().start(fleet.share(next("0.1.3", 4).older()), 0, ADMIN);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         assertThat(host.installer.features()).contains("bowline-content/0.1.3");
     }
 
@@ -118,10 +118,10 @@ class ReleaseSequenceTest {
         second.install(host.publishers, "beta");
         Actor olga = new Actor("olga", "shell");
         host.updates().start(fleet.share(next("0.1.1", 2).signed(fleet.publisher, second)), 0, olga);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         host.installer.gate(order -> "activation failed");
         host.updates().start(fleet.share(next("0.1.2", 3)), 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
+        host.awaitRollout(State.ENDED);
 
         List<UpdatesView.HistoryEntry> history = host.view().history();
 
@@ -149,7 +149,7 @@ class ReleaseSequenceTest {
 
         host.updates().start(fleet.share(next("0.1.1", 2)), 0, ADMIN);
 
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.view().history()).hasSize(ReleaseSlice.MAX_HISTORY);
         assertThat(host.view().history().get(0).title()).isEqualTo("bowline 0.1.1");
         assertThat(host.view().history().get(99).title()).isEqualTo("old 2");

@@ -60,10 +60,6 @@ class RollBackTest {
         return fleet.share(new ReleaseBuilder("0.1.1", 2).module("bowline-content", "0.1.1"));
     }
 
-    private void awaitState(State state) {
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(state));
-    }
-
     private void awaitLane(Fleet.Node node, HostRollout.State state) {
         soon(() -> assertThat(leader.lane(node).state()).isEqualTo(state));
     }
@@ -93,7 +89,7 @@ class RollBackTest {
         String id = leader.updates().rollBack(Approval.ANY, ADMIN);
         busy.installer.sleep(false);
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(leader.rollout().id()).isEqualTo(id);
         assertThat(leader.rollout().release()).isEmpty();
         assertThat(leader.rollout().lanes()).extracting(HostRollout::state).containsOnly(HostRollout.State.DONE);
@@ -108,7 +104,7 @@ class RollBackTest {
     @Test
     void aRollbackAfterARolloutRestoresAllHosts() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
 
         Plan plan = leader.updates().planRollBack();
         leader.updates().rollBack(Approval.ANY, ADMIN);
@@ -118,7 +114,7 @@ class RollBackTest {
         assertThat(PlanLines.of(plan, "Rollout order"))
                 .containsExactly("Canary: edge-2", "Wave 1: edge-3", "Wave 2: edge-1");
         assertThat(PlanLines.of(plan, "Modules")).containsExactly("bowline-content: 0.1.1 -> 0.1.0, hot");
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertOnlyBuiltInFeatures();
         assertThat(history())
                 .containsExactly("rollback of bowline 0.1.1: Done on 3 of 3", "bowline 0.1.1: Rolled back");
@@ -130,13 +126,13 @@ class RollBackTest {
     void rollingBackAStoppedRolloutRestoresTheUpdatedHosts() throws Exception {
         all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-3 rolled back: activation failed");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
 
         leader.updates().rollBack(Approval.ANY, ADMIN);
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertOnlyBuiltInFeatures();
         assertThat(leader.installer.orders()).isEmpty();
         assertThat(history().get(1)).isEqualTo("bowline 0.1.1: Rolled back");
@@ -146,12 +142,12 @@ class RollBackTest {
     void aStoppedRolloutCanBeResumedOnceTheCauseIsFixed() throws Exception {
         all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
 
         all.get(1).installer.gate(order -> "");
         leader.updates().resume(ADMIN);
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(all).extracting(node -> node.installer.features()).containsOnly(CONTENT_NEXT);
         assertThat(all.get(0).installer.orders())
                 .as("the canary already had the release")
@@ -163,17 +159,17 @@ class RollBackTest {
     @Test
     void aHostThatFailsToRollBackStopsTheRollbackAndCanRetry() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         all.get(0).installer.gate(order -> "the disk is full");
 
         leader.updates().rollBack(Approval.ANY, ADMIN);
 
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-2 rolled back: the disk is full");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
         all.get(0).installer.gate(order -> "");
         leader.updates().resume(ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertOnlyBuiltInFeatures();
     }
 
@@ -181,7 +177,7 @@ class RollBackTest {
     void aHostKeepsItsReleaseUntilItsTurnToRollBack() throws Exception {
         leader.installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
         all.get(0).installer.sleep(true);
 
         leader.updates().rollBack(Approval.ANY, ADMIN);
@@ -190,7 +186,7 @@ class RollBackTest {
         assertThat(all.get(1).installer.features()).isEqualTo(CONTENT_NEXT);
         assertThat(all.get(1).installer.orders()).hasSize(1);
         all.get(0).installer.sleep(false);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertOnlyBuiltInFeatures();
     }
 
@@ -198,9 +194,9 @@ class RollBackTest {
     void aSecondRollbackDoesNotReinstallAnIncompleteRollout() throws Exception {
         all.get(1).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
         leader.updates().rollBack(Approval.ANY, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
 
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
@@ -217,13 +213,13 @@ class RollBackTest {
                                 .noWayBack()),
                         0,
                         ADMIN);
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(all).allMatch(node -> node.installer.features().contains("content/0.1.2"));
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
         assertThat(history())
@@ -241,13 +237,13 @@ class RollBackTest {
                                 .noWayBack()),
                         0,
                         ADMIN);
-        awaitState(State.STOPPED);
+        leader.awaitRollout(State.STOPPED);
         all.get(0).installer.gate(order -> "activation failed too");
 
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
 
-        awaitState(State.ENDED);
+        leader.awaitRollout(State.ENDED);
         soon(() -> assertThat(leader.view().hosts())
                 .extracting(host -> host.reason().orElse(""))
                 .anyMatch(reason -> reason.contains("cannot be rolled back")));
@@ -260,7 +256,7 @@ class RollBackTest {
             String version = "0.1." + next;
             ReleaseBuilder release = new ReleaseBuilder(version, next + 1).module("bowline-content", version);
             leader.updates().start(fleet.share(release), 0, ADMIN);
-            awaitState(State.DONE);
+            leader.awaitRollout(State.DONE);
         }
 
         for (Fleet.Node node : all) {
@@ -274,14 +270,14 @@ class RollBackTest {
     @Test
     void theInstallersFallbackReleaseIsNotDeleted() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         soon(() -> assertThat(all).allMatch(node -> node.installer.phase().equals("watched")));
 
         for (int again = 2; again <= 3; again++) {
             ReleaseBuilder sameModule =
                     new ReleaseBuilder("0.1." + again, again + 1).module("bowline-content", "0.1.1");
             leader.updates().start(fleet.share(sameModule), 0, ADMIN);
-            awaitState(State.DONE);
+            leader.awaitRollout(State.DONE);
         }
 
         assertThat(all)
@@ -308,7 +304,7 @@ class RollBackTest {
 
         all.get(0).installer.gate(order -> "activation failed");
         leader.updates().start(next(), 0, ADMIN);
-        awaitState(State.ENDED);
+        leader.awaitRollout(State.ENDED);
 
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().resume(ADMIN));
@@ -320,7 +316,7 @@ class RollBackTest {
                 .module("bowline-content", "0.1.1")
                 .noWayBack());
         leader.updates().start(release, 0, ADMIN);
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
 
         refused(Refusal.NO_WAY_BACK, () -> leader.updates().rollBack(Approval.ANY, ADMIN));
 
@@ -339,7 +335,7 @@ class RollBackTest {
         leader.restart(); // the restarted leader knows only the replicated state
         all.get(0).installer.sleep(false);
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(leader.lane(all.get(1)).state()).isEqualTo(HostRollout.State.RETURNED);
         assertThat(leader.view().history().get(0).outcome()).isEqualTo("Done on 2 of 3; not on " + all.get(1).name);
         assertThat(leader.audit.events()).anyMatch(event -> event.detail().endsWith("failures allowed: 1"));
@@ -368,7 +364,7 @@ class RollBackTest {
             leader.updates().resume(ADMIN);
         }
 
-        awaitState(State.DONE);
+        leader.awaitRollout(State.DONE);
         assertThat(all).allMatch(node -> node.installer.orders().size() == 1);
         assertThat(leader.view().history())
                 .extracting(UpdatesView.HistoryEntry::outcome)

@@ -88,7 +88,7 @@ class RolloutOperationsTest {
             Fleet.Node leader = fleet.host("edge-1");
             RolloutOperations operations = startOperations(leader);
             String first = leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
-            soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+            leader.awaitRollout(State.DONE);
 
             leader.installer.sleep(true);
             String second = leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
@@ -120,7 +120,7 @@ class RolloutOperationsTest {
 
             follower.group.simulateMissingState(OptionalLong.of(0));
             leader.installer.sleep(false);
-            soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+            leader.awaitRollout(State.DONE);
             leader.updates().start(release(fleet, "0.1.2", 3), 0, ADMIN);
             follower.group.simulateMissingState(OptionalLong.empty());
 
@@ -159,7 +159,7 @@ class RolloutOperationsTest {
             Fleet.Node leader = fleet.host("edge-1");
             RolloutOperations operations = startOperations(leader);
             String done = leader.updates().start(release(fleet, "0.1.1", 2), 0, ADMIN);
-            soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+            leader.awaitRollout(State.DONE);
             refused(Refusal.NO_ROLLOUT, () -> operations.cancel(done, ADMIN));
 
             leader.installer.sleep(true);

@@ -183,7 +183,7 @@ class RolloutRequestsTest {
 
         leader.group.commit(Commit.of(ADMIN, new ReleaseSlice(leader.group).put(Rollout.KEY, ordered(set, all))));
 
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.ENDED));
+        leader.awaitRollout(State.ENDED);
 
         assertThat(leader.lane(all.get(1)).state()).isEqualTo(HostRollout.State.REFUSED);
         assertThat(leader.lane(all.get(1)).reason()).contains("The release has no signature");
@@ -265,9 +265,9 @@ class RolloutRequestsTest {
         assertThat(host.rollout().id()).isEqualTo(id);
         assertThat(host.view().history()).hasSize(1);
         host.installer.sleep(false);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         host.updates().start(second, 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.view().wanted()).containsEntry("bowline-content", "0.1.2");
     }
 
@@ -277,7 +277,7 @@ class RolloutRequestsTest {
         byte[] first = next("0.1.1", 2).signed(fleet.publisher);
         for (byte[] each : List.of(first, next("0.1.2", 3).signed(fleet.publisher))) {
             host.updates().start(fleet.share(each), 0, ADMIN);
-            soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+            host.awaitRollout(State.DONE);
         }
         host.content.drop(MemoryContent.digest(first));
 
@@ -296,7 +296,7 @@ class RolloutRequestsTest {
         Fleet.Node host = fleet.host("edge-1");
         Digest first = fleet.share(next("0.1.1", 2));
         host.updates().start(first, 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         Digest second = fleet.share(next("0.1.2", 3));
 
         host.updates().freeze("  the harvest ", new Actor("olga", "rest"));
@@ -318,7 +318,7 @@ class RolloutRequestsTest {
         host.updates().freeze("", ADMIN);
         assertThat(host.view().frozen()).isEmpty();
         host.updates().start(second, 0, ADMIN);
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.recorded())
                 .contains("update.freeze done", "update.unfreeze done")
                 .contains("update.start refused updates-frozen");
@@ -347,6 +347,6 @@ class RolloutRequestsTest {
 
         leader.updates().freeze("", ADMIN);
         leader.updates().resume(ADMIN);
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
     }
 }

@@ -50,7 +50,7 @@ class RolloutTest {
 
         String id = host.updates().start(release, 0, ADMIN);
 
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.rollout().id()).isEqualTo(id);
         assertThat(host.installer.features()).isEqualTo(CONTENT_NEXT);
         assertThat(host.view().wanted()).containsEntry("bowline-content", "0.1.1");
@@ -113,7 +113,7 @@ class RolloutTest {
 
         host.updates().start(fleet.share(next()), 0, ADMIN);
 
-        fleet.whileTimePasses(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
+        fleet.whileTimePasses(() -> host.assertRollout(State.ENDED));
         assertThat(host.rollout().reason().orElseThrow()).contains("Local UI");
         assertThat(host.installer.features()).isEqualTo(Fleet.BUILT_IN);
     }
@@ -125,7 +125,7 @@ class RolloutTest {
 
         host.updates().start(fleet.share(next()), 0, ADMIN);
 
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
     }
 
     @Test
@@ -143,7 +143,7 @@ class RolloutTest {
                 .containsExactly("Canary: edge-2", "Wave 1: edge-3", "Wave 2: edge-1");
         assertThat(PlanLines.of(plan, "")).contains("Grade: hot");
         assertThat(plan.refused()).isEmpty();
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         assertThat(leader.rollout().lanes()).extracting(HostRollout::state).containsOnly(HostRollout.State.DONE);
         assertThat(all).allMatch(node -> node.installer.features().equals(CONTENT_NEXT));
         soon(() -> assertThat(all.get(1).view().hosts())

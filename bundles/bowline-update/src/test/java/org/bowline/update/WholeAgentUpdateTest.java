@@ -83,7 +83,7 @@ class WholeAgentUpdateTest {
 
         startsFrom(host, "0.2.0");
 
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.view().wanted()).containsEntry("bowline-agent", "0.2.0");
         assertThat(host.view().hosts().get(0).product()).isEqualTo("0.2.0");
         assertThat(host.recorded()).containsExactly("update.start done", "update.install done");
@@ -103,7 +103,7 @@ class WholeAgentUpdateTest {
         canary.installer.comeBack("it ended 2 times before it was known to be well");
         canary.restart();
 
-        soon(() -> assertThat(all.get(0).rollout().state()).isEqualTo(State.ENDED));
+        all.get(0).awaitRollout(State.ENDED);
         assertThat(all.get(0).rollout().reason().orElse("")).contains("it ended 2 times");
         assertThat(all.get(0).lane(canary).state()).isEqualTo(HostRollout.State.RETURNED);
         soon(() -> assertThat(canary.view().hosts())
@@ -118,7 +118,7 @@ class WholeAgentUpdateTest {
         host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
         host.installer.comeBack("it ended");
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.ENDED));
+        host.awaitRollout(State.ENDED);
 
         host.updates().start(fleet.share(new ReleaseBuilder("0.2.1", 3).agent("0.2.1", NEXT)), 0, ADMIN);
 
@@ -142,7 +142,7 @@ class WholeAgentUpdateTest {
         startsFrom(all.get(3), "0.2.0");
         awaitOrder(all.get(0), 1);
         startsFrom(all.get(0), "0.2.0");
-        soon(() -> assertThat(all.get(0).rollout().state()).isEqualTo(State.DONE));
+        all.get(0).awaitRollout(State.DONE);
     }
 
     @Test
@@ -172,7 +172,7 @@ class WholeAgentUpdateTest {
             startsFrom(all.get(turn), "0.2.0");
         }
 
-        soon(() -> assertThat(all.get(0).rollout().state()).isEqualTo(State.DONE));
+        all.get(0).awaitRollout(State.DONE);
     }
 
     @Test
@@ -185,7 +185,7 @@ class WholeAgentUpdateTest {
         startsFrom(all.get(1), "0.2.0");
 
         soon(() -> assertThat(all.get(1).view().releases()).hasSize(1));
-        assertThat(all.get(0).rollout().state()).isEqualTo(State.RUNNING);
+        all.get(0).assertRollout(State.RUNNING);
         assertThat(all.get(1).view().releases().get(0).refused()).isEmpty();
     }
 
@@ -201,7 +201,7 @@ class WholeAgentUpdateTest {
         assertThat(awaitOrder(host, 4).getProperty("features"))
                 .isEqualTo("acme-plugin/1.0.0 " + AS_NEXT.replace("bowline-audit/0.2.0", "bowline-audit/0.2.1"));
         startsFrom(host, "0.2.0");
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.view().wanted()).containsOnlyKeys("acme-plugin", "bowline-agent", "bowline-audit");
     }
 
@@ -212,7 +212,7 @@ class WholeAgentUpdateTest {
         host.updates().start(fleet.share(agent()), 0, ADMIN);
         awaitOrder(host, 1);
         startsFrom(host, "0.2.0");
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
 
         Plan plan = host.updates().planRollBack();
         host.updates().rollBack(Approval.ANY, ADMIN);
@@ -223,7 +223,7 @@ class WholeAgentUpdateTest {
         host.stop(); // the launcher switches installations after the agent exits
         host.installer.arrive();
         host.startFrom("own", Fleet.product());
-        soon(() -> assertThat(host.rollout().state()).isEqualTo(State.DONE));
+        host.awaitRollout(State.DONE);
         assertThat(host.view().wanted()).containsEntry("bowline-agent", "0.1.0");
     }
 
@@ -253,7 +253,7 @@ class WholeAgentUpdateTest {
 
         soon(() ->
                 assertThat(host.folder.resolve("verdict.properties")).content().contains("keep=false", "REST API"));
-        assertThat(host.rollout().state()).isEqualTo(State.RUNNING);
+        host.assertRollout(State.RUNNING);
     }
 
     @Test
@@ -279,12 +279,12 @@ class WholeAgentUpdateTest {
                 .start(fleet.share(new ReleaseBuilder("0.1.5", 1).agent("0.1.5", "bowline-content/0.1.5")), 0, ADMIN);
         awaitOrder(leader, 1);
         startsFrom(leader, "0.1.5");
-        soon(() -> assertThat(leader.rollout().state()).isEqualTo(State.DONE));
+        leader.awaitRollout(State.DONE);
         Fleet.Node late = fleet.host("edge-9");
         late.updates().start(fleet.share(agent().noWayBack()), 0, ADMIN);
         awaitOrder(late, 1);
         startsFrom(late, "0.2.0");
-        soon(() -> assertThat(late.rollout().state()).isEqualTo(State.DONE));
+        late.awaitRollout(State.DONE);
 
         late.follow(leader);
 
@@ -297,7 +297,7 @@ class WholeAgentUpdateTest {
         String id = host.updates().start(fleet.share(builder), 0, ADMIN);
         soon(() -> {
             assertThat(host.rollout().id()).isEqualTo(id);
-            assertThat(host.rollout().state()).isEqualTo(State.DONE);
+            host.assertRollout(State.DONE);
         });
     }
 
