@@ -124,11 +124,11 @@ class CanaryTest {
 
     @Test
     void filesLeftByAFaultyReleaseDoNotBlockTheNextOne() throws Exception {
-        canary.installer.gate(order -> "activation failed");
+        canary.installer.gate("activation failed");
         order(release("0.1.1", 2).file("repository/notes", "bad"));
         leader.awaitRollout(State.ENDED);
 
-        canary.installer.gate(order -> "");
+        canary.installer.gate("");
         order(release("0.1.2", 3).file("repository/notes", "rebuilt"));
 
         awaitCompletion();

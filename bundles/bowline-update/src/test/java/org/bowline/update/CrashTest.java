@@ -192,7 +192,7 @@ class CrashTest {
     @Test
     void aRollbackWhileTheModuleWasDownIsReportedLater() throws Exception {
         canary.installer.sleep(true);
-        canary.installer.gate(order -> "activation failed");
+        canary.installer.gate("activation failed");
         leader.updates().start(release, 0, ADMIN);
         soon(() -> assertThat(canary.folder.resolve("order.properties")).exists());
 

@@ -114,7 +114,7 @@ class EarlierRollbackTest {
     @Test
     void aCompletedRolloutCanBeRolledBackAfterTheNextOneFailed() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
-        follower.installer.gate(order -> order.toString().contains("0.1.2") ? "activation failed" : "");
+        follower.installer.gate("bowline-content/0.1.2", "activation failed");
         roll(next("0.1.2", 3), State.ENDED);
 
         assertRollsBackFirstRelease();
@@ -123,7 +123,7 @@ class EarlierRollbackTest {
     @Test
     void aCompletedRolloutCanBeRolledBackAfterTheNextOneWasRolledBackMidway() throws Exception {
         roll(next("0.1.1", 2), State.DONE);
-        leader.installer.gate(order -> order.toString().contains("0.1.2") ? "activation failed" : "");
+        leader.installer.gate("bowline-content/0.1.2", "activation failed");
         roll(next("0.1.2", 3), State.STOPPED);
         leader.updates().rollBack(Approval.ANY, ADMIN);
         leader.awaitRollout(State.DONE);

@@ -32,7 +32,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         return started;
     });
     private final List<Properties> orders = new CopyOnWriteArrayList<>();
-    private volatile Function<Properties, String> gate = order -> "";
+    private volatile Function<List<String>, String> gate = installed -> "";
     private volatile CountDownLatch back = new CountDownLatch(0);
     private volatile boolean asleep;
     private volatile boolean watches;
@@ -57,9 +57,14 @@ final class FakeInstaller implements Runnable, AutoCloseable {
         state("");
     }
 
-    /** Sets the post-install check, which returns a failure reason, or an empty string on success. */
-    void gate(Function<Properties, String> check) {
-        gate = check;
+    /** Fails every installation with the given reason, or none if the reason is empty. */
+    void gate(String reason) {
+        gate = installed -> reason;
+    }
+
+    /** Fails only the installations that include the feature, given as {@code name/version}. */
+    void gate(String feature, String reason) {
+        gate = installed -> installed.contains(feature) ? reason : "";
     }
 
     /** Suspends or resumes the installer. */
@@ -221,7 +226,7 @@ final class FakeInstaller implements Runnable, AutoCloseable {
 
     private void finish(Properties next) {
         features = next.getProperty("features");
-        String reason = gate.apply(next);
+        String reason = gate.apply(List.of(features.split(" ")));
         if (reason.isEmpty()) {
             phase = "installed";
             state("");

@@ -293,7 +293,7 @@ class LateHostsTest {
 
     @Test
     void aHostWhoseFailureWasToleratedIsUpdatedByARepeatedRollout() throws Exception {
-        follower.installer.gate(order -> "activation failed");
+        follower.installer.gate("activation failed");
         leader.updates().start(fleet.share(release), 1, ADMIN);
         fleet.whileTimePasses(() -> leader.assertRollout(State.DONE));
         assertThat(leader.lane(follower).state()).isEqualTo(HostRollout.State.RETURNED);
@@ -301,7 +301,7 @@ class LateHostsTest {
         rollOut(State.ENDED);
         awaitNext(leader);
 
-        follower.installer.gate(order -> "");
+        follower.installer.gate("");
         rollOut();
         awaitNext(follower);
         assertThat(leader.installer.orders())

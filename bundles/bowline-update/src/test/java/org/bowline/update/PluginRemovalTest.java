@@ -74,7 +74,7 @@ class PluginRemovalTest {
     @Test
     void aRemovalThatFailsOnTheFirstHostEndsLikeAnyOtherRollout() throws Exception {
         roll(new ReleaseBuilder("1.0.0", 1).module("acme-plugin", "1.0.0"));
-        follower.installer.gate(order -> "another plug-in needs it");
+        follower.installer.gate("another plug-in needs it");
 
         leader.updates().remove("acme-plugin", Approval.ANY, ADMIN);
 

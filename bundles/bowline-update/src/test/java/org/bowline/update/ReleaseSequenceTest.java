@@ -119,7 +119,7 @@ class ReleaseSequenceTest {
         Actor olga = new Actor("olga", "shell");
         host.updates().start(fleet.share(next("0.1.1", 2).signed(fleet.publisher, second)), 0, olga);
         host.awaitRollout(State.DONE);
-        host.installer.gate(order -> "activation failed");
+        host.installer.gate("activation failed");
         host.updates().start(fleet.share(next("0.1.2", 3)), 0, ADMIN);
         host.awaitRollout(State.ENDED);
 

@@ -124,7 +124,7 @@ class RollBackTest {
 
     @Test
     void rollingBackAStoppedRolloutRestoresTheUpdatedHosts() throws Exception {
-        all.get(1).installer.gate(order -> "activation failed");
+        all.get(1).installer.gate("activation failed");
         leader.updates().start(next(), 0, ADMIN);
         leader.awaitRollout(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-3 rolled back: activation failed");
@@ -140,11 +140,11 @@ class RollBackTest {
 
     @Test
     void aStoppedRolloutCanBeResumedOnceTheCauseIsFixed() throws Exception {
-        all.get(1).installer.gate(order -> "activation failed");
+        all.get(1).installer.gate("activation failed");
         leader.updates().start(next(), 0, ADMIN);
         leader.awaitRollout(State.STOPPED);
 
-        all.get(1).installer.gate(order -> "");
+        all.get(1).installer.gate("");
         leader.updates().resume(ADMIN);
 
         leader.awaitRollout(State.DONE);
@@ -160,14 +160,14 @@ class RollBackTest {
     void aHostThatFailsToRollBackStopsTheRollbackAndCanRetry() throws Exception {
         leader.updates().start(next(), 0, ADMIN);
         leader.awaitRollout(State.DONE);
-        all.get(0).installer.gate(order -> "the disk is full");
+        all.get(0).installer.gate("the disk is full");
 
         leader.updates().rollBack(Approval.ANY, ADMIN);
 
         leader.awaitRollout(State.STOPPED);
         assertThat(leader.rollout().reason()).contains("edge-2 rolled back: the disk is full");
         assertThat(all.get(0).installer.features()).isEqualTo(CONTENT_NEXT);
-        all.get(0).installer.gate(order -> "");
+        all.get(0).installer.gate("");
         leader.updates().resume(ADMIN);
         leader.awaitRollout(State.DONE);
         assertOnlyBuiltInFeatures();
@@ -175,7 +175,7 @@ class RollBackTest {
 
     @Test
     void aHostKeepsItsReleaseUntilItsTurnToRollBack() throws Exception {
-        leader.installer.gate(order -> "activation failed");
+        leader.installer.gate("activation failed");
         leader.updates().start(next(), 0, ADMIN);
         leader.awaitRollout(State.STOPPED);
         all.get(0).installer.sleep(true);
@@ -192,7 +192,7 @@ class RollBackTest {
 
     @Test
     void aSecondRollbackDoesNotReinstallAnIncompleteRollout() throws Exception {
-        all.get(1).installer.gate(order -> "activation failed");
+        all.get(1).installer.gate("activation failed");
         leader.updates().start(next(), 0, ADMIN);
         leader.awaitRollout(State.STOPPED);
         leader.updates().rollBack(Approval.ANY, ADMIN);
@@ -205,7 +205,7 @@ class RollBackTest {
 
     @Test
     void aStoppedRolloutThatCannotBeRolledBackCanBeSuperseded() throws Exception {
-        all.get(1).installer.gate(order -> order.getProperty("features").contains("0.1.1") ? "activation failed" : "");
+        all.get(1).installer.gate("bowline-content/0.1.1", "activation failed");
         leader.updates()
                 .start(
                         fleet.share(new ReleaseBuilder("0.1.1", 2)
@@ -229,7 +229,7 @@ class RollBackTest {
 
     @Test
     void aHostKeepsAnIrreversibleReleaseIfTheNextOneFails() throws Exception {
-        all.get(1).installer.gate(order -> "activation failed");
+        all.get(1).installer.gate("activation failed");
         leader.updates()
                 .start(
                         fleet.share(new ReleaseBuilder("0.1.1", 2)
@@ -238,7 +238,7 @@ class RollBackTest {
                         0,
                         ADMIN);
         leader.awaitRollout(State.STOPPED);
-        all.get(0).installer.gate(order -> "activation failed too");
+        all.get(0).installer.gate("activation failed too");
 
         leader.updates()
                 .start(fleet.share(new ReleaseBuilder("0.1.2", 3).module("bowline-content", "0.1.2")), 0, ADMIN);
@@ -302,7 +302,7 @@ class RollBackTest {
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().pause(ADMIN));
         refused(Refusal.NO_ROLLOUT, () -> leader.updates().resume(ADMIN));
 
-        all.get(0).installer.gate(order -> "activation failed");
+        all.get(0).installer.gate("activation failed");
         leader.updates().start(next(), 0, ADMIN);
         leader.awaitRollout(State.ENDED);
 
@@ -327,7 +327,7 @@ class RollBackTest {
 
     @Test
     void theFailureLimitSurvivesALeaderRestart() throws Exception {
-        all.get(1).installer.gate(order -> "activation failed");
+        all.get(1).installer.gate("activation failed");
         all.get(0).installer.sleep(true);
         leader.updates().start(next(), 1, ADMIN);
         awaitLane(all.get(0), HostRollout.State.INSTALLING);
