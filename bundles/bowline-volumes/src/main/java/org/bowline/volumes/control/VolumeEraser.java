@@ -118,8 +118,8 @@ public final class VolumeEraser {
     }
 
     private void eraseFiles(Source volume) throws IOException {
-        // The rest can take an hour, and a new claim must not get the volume in that time.
-        onHost(volume, () -> hosts.beginErase(volume));
+        onHost(volume, () -> hosts.checkErase(volume));
+        // The record changes before the files, so that no new claim gets what an interrupted deletion has left.
         ClaimRecord record = records.get(volume.claim()).orElse(null);
         if (record != null && record.isCurrent(volume.volume())) {
             records.replace(record, record.erasing());

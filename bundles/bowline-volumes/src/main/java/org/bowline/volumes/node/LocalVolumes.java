@@ -187,6 +187,12 @@ public final class LocalVolumes {
                 .anyMatch(line -> line.contains(id));
     }
 
+    static void requireUnmounted(String id) throws IOException {
+        if (isMounted(id)) {
+            throw new IOException("a pod is still using the volume");
+        }
+    }
+
     /** Returns {@link StoredVolume#bytes}, for which it reads the metadata of all files. */
     long measure(String id) throws IOException {
         long bytes = Files.isDirectory(data(id)) ? DiskUsage.of(data(id)).bytes() : 0;
@@ -205,9 +211,7 @@ public final class LocalVolumes {
             if (describe(id).filter(found -> !allowed.contains(found.stage())).isPresent()) {
                 throw new IOException("the volume has been used");
             }
-            if (isMounted(id)) {
-                throw new IOException("a pod is still using the volume");
-            }
+            requireUnmounted(id);
             if (Files.exists(data(id))) {
                 AtomicFiles.move(data(id), erasing);
             }
@@ -217,7 +221,8 @@ public final class LocalVolumes {
             return false;
         }
         synchronized (this) {
-            return TreeDeletion.deleteWhile(directory(id), () -> true); // the description goes after the files
+            AtomicFiles.deleteTree(directory(id)); // the description goes after the files
         }
+        return true;
     }
 }

@@ -69,7 +69,7 @@ public final class VolumeHosts implements ProtocolHandler {
         CREATE_EPHEMERAL,
         SEAL,
         DISCARD,
-        BEGIN_ERASE,
+        CHECK_ERASE,
         ERASE
     }
 
@@ -140,9 +140,9 @@ public final class VolumeHosts implements ProtocolHandler {
         change(Method.DISCARD, volume);
     }
 
-    /** Like {@link #erase}, but returns as soon as the data is unusable. */
-    public void beginErase(Source volume) throws IOException {
-        change(Method.BEGIN_ERASE, volume);
+    /** Throws if the host is unreachable or would refuse an {@link #erase}. */
+    public void checkErase(Source volume) throws IOException {
+        change(Method.CHECK_ERASE, volume);
     }
 
     /** Erases a volume's data unless it is mounted. Has no effect if it does not exist. */
@@ -203,9 +203,11 @@ public final class VolumeHosts implements ProtocolHandler {
         if (method == Method.SEAL) {
             return isSealed(id);
         }
-        if (method == Method.DISCARD || method == Method.BEGIN_ERASE || method == Method.ERASE) {
+        if (method == Method.CHECK_ERASE) {
+            LocalVolumes.requireUnmounted(id);
+        } else if (method == Method.DISCARD || method == Method.ERASE) {
             Set<Stage> allowed = method == Method.DISCARD ? DISPOSABLE : EnumSet.allOf(Stage.class);
-            if (!local.erase(id, allowed, method == Method.BEGIN_ERASE ? Duration.ZERO : ERASE_TURN)) {
+            if (!local.erase(id, allowed, ERASE_TURN)) {
                 return false;
             }
         } else {

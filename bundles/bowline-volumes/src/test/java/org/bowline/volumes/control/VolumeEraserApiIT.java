@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.bowline.volumes.control.Fixtures.assertRefused;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -33,9 +32,9 @@ class VolumeEraserApiIT extends VolumeScenario {
         SERVER.awaitState(state -> state.claims().in(namespace).isEmpty());
     }
 
-    /** Erases the original volume on a host that makes no progress after the first request. */
+    /** Erases the original volume on a host that makes no progress once the deletion is recorded. */
     private Path erasePartly() {
-        Path remains = b.local.data(original.volume()).resolveSibling("erasing");
+        Path remains = b.local.data(original.volume()).getParent();
         b.agent.peers.host(new ProtocolHandler() {
             @Override
             public String protocol() {
@@ -44,7 +43,7 @@ class VolumeEraserApiIT extends VolumeScenario {
 
             @Override
             public void handle(Channel channel) throws IOException {
-                if (slow.get() && Files.exists(remains)) {
+                if (slow.get() && a.records.get(original.claim()).orElseThrow().erased()) {
                     Rpc.serve(channel, (client, request) -> false);
                 } else {
                     b.hosts.handle(channel);
@@ -54,6 +53,13 @@ class VolumeEraserApiIT extends VolumeScenario {
         assertRefused(VolumeEraser.NOT_ERASED, () -> a.service.erase(original.volume(), USER));
         slow.set(false);
         return remains;
+    }
+
+    @Test
+    void noFileIsTouchedUntilTheDeletionIsRecorded() {
+        erasePartly();
+
+        assertThat(rows(original)).hasContent("first");
     }
 
     @Test
