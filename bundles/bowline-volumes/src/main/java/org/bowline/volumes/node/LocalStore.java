@@ -97,6 +97,8 @@ public final class LocalStore {
     private volatile @Nullable Instant verified;
     private boolean closed; // guarded by this
     private @Nullable Collected collected; // confined to the loop
+    private final Set<Digest> damaged = new HashSet<>(); // roots that may have lost a page; confined to the loop
+    private long lostBeforeLastMark; // confined to the loop
 
     /** @param form not used, but delays this component and its dependants until the settings can be read */
     @Activate
@@ -235,8 +237,14 @@ public final class LocalStore {
                 return;
             }
             store.retain(needed -> {
-                boolean complete = mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots.needed());
-                if (!complete && mayAwaitRepair(store)) {
+                long lost = store.lost();
+                Set<Digest> incomplete = mark(new TreeWalk(store, chunks -> chunks.forEach(needed)), roots.needed());
+                damaged.retainAll(incomplete);
+                if (store.lost() > lostBeforeLastMark) { // otherwise, the others are still being copied
+                    damaged.addAll(incomplete);
+                }
+                lostBeforeLastMark = lost;
+                if (!damaged.isEmpty() && mayAwaitRepair(store)) {
                     throw new MissingPageException();
                 }
             });
@@ -256,7 +264,7 @@ public final class LocalStore {
      */
     private static boolean mayAwaitRepair(ChunkStore store) throws IOException {
         ContentStore.Space space = store.space();
-        return store.lost() > 0 && space.used() < space.free();
+        return space.used() < space.free();
     }
 
     private Roots roots() throws IOException {
@@ -285,17 +293,19 @@ public final class LocalStore {
                         .isPresent();
     }
 
-    /** Returns false if a page is missing. */
-    private static boolean mark(TreeWalk walk, Set<Digest> roots) throws IOException {
-        boolean complete = true;
+    /** Returns the roots that lack a page. */
+    private static Set<Digest> mark(TreeWalk walk, Set<Digest> roots) throws IOException {
+        Set<Digest> incomplete = new HashSet<>();
         for (Digest root : roots) {
             try {
-                complete &= walk.walk(root);
+                if (!walk.walk(root)) {
+                    incomplete.add(root);
+                }
             } catch (MalformedTreeException e) {
                 LOG.debug("The snapshot {} can never be restored, which the replicator reports", root, e);
             }
         }
-        return complete;
+        return incomplete;
     }
 
     private void verifyIfDue(ChunkStore store) throws IOException {

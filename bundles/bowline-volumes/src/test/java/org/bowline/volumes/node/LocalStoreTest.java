@@ -121,6 +121,35 @@ class LocalStoreTest {
     }
 
     @Test
+    void anEarlierCorruptionDoesNotMakeAnUnfinishedCopyPauseTheCollection() throws Exception {
+        LocalStore store = new LocalStore(
+                new PrivateChunkStores(), host.host, host.group, site.settings, new SnapshotSettings(), host.catalog);
+        try {
+            await().until(() -> Files.exists(verified));
+            ChunkStore chunks = store.open();
+            byte[] bytes = "a chunk that gets corrupted".getBytes(ISO_8859_1);
+            Digest absent = chunks.put(bytes);
+            chunks.flush();
+            corrupt(bytes);
+            assertThat(chunks.read(absent)).isEmpty();
+            assertCollectsGarbage(chunks);
+
+            Snapshot.Contents contents = new Snapshot.Contents(absent, NOW, 0, 0);
+            host.catalog.edit(edit -> edit.add(
+                    "unfinished", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
+
+            assertCollectsGarbage(chunks);
+        } finally {
+            store.close();
+        }
+    }
+
+    private static void assertCollectsGarbage(ChunkStore chunks) throws IOException {
+        Digest garbage = chunks.put(new byte[] {2});
+        await().atMost(Duration.ofMinutes(1)).until(() -> !chunks.has(garbage));
+    }
+
+    @Test
     void aCorruptPageDoesNotKeepAFullStoreFromCollecting() throws Exception {
         addSnapshotWithCorruptPage();
         ChunkStore.Factory full = (directory, quota) -> new PrivateChunkStores().open(directory, () -> 1);
