@@ -3,9 +3,9 @@ package org.bowline.applications.operation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.bowline.api.Actor;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.state.ApplicationData;
 import org.bowline.base.operation.StepAttempt;
@@ -48,8 +48,8 @@ record Claims(KubernetesAccess kubernetes, ApplicationData data) {
         }
     }
 
-    /** Deletes a volume's claim unless that has another volume now, and erases the volume once the claim is gone. */
-    void erase(Volume volume, Actor actor, StepAttempt attempt) throws IOException {
+    /** Deletes a volume's claim unless that has another volume now, and returns whether it was gone in time. */
+    boolean delete(Volume volume, Duration timeout, StepAttempt attempt) throws IOException {
         KubernetesClient api = kubernetes.api();
         Optional<PersistentVolumeClaim> claim = claimOf(volume);
         if (claim.isPresent()) {
@@ -58,8 +58,9 @@ record Claims(KubernetesAccess kubernetes, ApplicationData data) {
             ApiCalls.run(
                     () -> api.resource(claim.get()).lockResourceVersion(version).delete());
         }
-        attempt.await(() -> claimOf(volume).isEmpty());
-        data.requireVolumes().erase(volume.id(), actor);
+        long start = System.nanoTime();
+        attempt.await(() -> claimOf(volume).isEmpty() || System.nanoTime() - start > timeout.toNanos());
+        return claimOf(volume).isEmpty();
     }
 
     /** Includes a pending claim, which is about to get the volume. */

@@ -266,7 +266,14 @@ public final class OperationSteps implements StepAction<Task> {
         for (Volume volume : volumes.requireVolumes().currentAndReplaced()) {
             if (task.request().erase().contains(volume.id())) {
                 try {
-                    claims.erase(volume, task.request().actor(), attempt);
+                    if (claims.delete(volume, task.request().timeout(), attempt)) {
+                        volumes.requireVolumes()
+                                .erase(volume.id(), task.request().actor());
+                    } else {
+                        failures.add(
+                                "A pod or a finalizer still holds the claim %s. Remove it, then run volume:delete %s"
+                                        .formatted(volume.claimName(), volume.id()));
+                    }
                 } catch (RefusedException e) {
                     String failure = "A volume of %s was not erased on %s: %s"
                             .formatted(volume.claimName(), volume.hostName(), e.detail());

@@ -16,7 +16,7 @@ record TaskType(Audit audit) implements OperationType<Task> {
 
     private static final int MAX_ATTEMPTS = 10;
     private static final Duration API_TIME = Duration.ofMinutes(2);
-    private static final Duration DATA_TIME = Duration.ofHours(24); // a snapshot or restore has its own deadlines too
+    private static final Duration DATA_TIME = Duration.ofHours(24); // the volumes module has its own deadlines too
 
     /** About 15 minutes. The fault that failed the operation often lasts, and giving up can leave no workloads. */
     private static final int MAX_REVERT_ATTEMPTS = 100;
@@ -44,7 +44,7 @@ record TaskType(Audit audit) implements OperationType<Task> {
                 irreversible(task, task.request().restoresData() ? helmTime.plus(DATA_TIME) : helmTime)
                         .withMaxAttempts(MAX_REVERT_ATTEMPTS);
             case UNINSTALL -> irreversible(task, helmTime);
-            case ERASE -> irreversible(task, timeout.plus(API_TIME));
+            case ERASE -> irreversible(task, DATA_TIME);
             case RECORD -> new Step<Task>(task.activity(), API_TIME).neverGiveUp();
         };
     }

@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.bowline.api.Actor;
 import org.bowline.applications.Fixtures;
 import org.bowline.applications.ModuleFixture;
 import org.bowline.applications.model.Action;
@@ -116,10 +116,13 @@ class WorkloadsApiIT extends ModuleFixture {
         Claims claims = new Claims(kubernetes, data);
 
         claims.rebind(Set.of(volume.claim()), () -> {});
-        assertThatThrownBy(() -> claims.erase(volume, Actor.SYSTEM, ENDED)).hasMessage("ended");
+        assertThatThrownBy(() -> claims.delete(volume, Duration.ZERO, ENDED)).hasMessage("ended");
 
         assertThat(bound.require().getSpec().getClaimRef().getUid()).isEqualTo(uid);
         assertThat(claim.require().isMarkedForDeletion()).isFalse();
+
+        claim.accept(live -> live.addFinalizer("example.com/in-use"));
+        assertThat(claims.delete(volume, Duration.ZERO, () -> {})).isFalse();
     }
 
     @Test

@@ -50,7 +50,7 @@ class TaskTypeTest {
                     .isGreaterThan(Helm.limit(withData.timeout()))
                     .isLessThan(day);
         }
-        for (Phase phase : List.of(Phase.SNAPSHOT, Phase.RESTORE, Phase.REVERT)) {
+        for (Phase phase : List.of(Phase.SNAPSHOT, Phase.RESTORE, Phase.REVERT, Phase.ERASE)) {
             assertThat(step(new Task(SHOP, withData, phase)).deadline()).isGreaterThanOrEqualTo(day);
         }
     }
