@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.DisplayName;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered;
@@ -54,17 +55,22 @@ public final class OriginRules {
         return !state.revisions().isEmpty() && isOf(origin, state.application().release());
     }
 
-    /** Returns whether a volume got the data of another revision after the release's last successful deployment. */
-    public static boolean isRestored(Volume volume, ReleaseState state) {
+    /**
+     * Returns whether a volume got the data of another revision after the release's last successful deployment.
+     *
+     * @param originsInUse includes the current revision if the replaced volume or a snapshot has its data. That proves
+     *     the order, so the clocks of two hosts decide only without it
+     */
+    public static boolean isRestored(Volume volume, ReleaseState state, Set<String> originsInUse) {
+        Optional<String> current = state.current().map(Stored::uid);
+        boolean recorded = current.filter(originsInUse::contains).isPresent();
         boolean deployedSince = state.revisions().stream()
                 .filter(revision -> revision.wasDeployed() && succeeded(revision, state))
                 .anyMatch(revision -> revision.createdAt().isAfter(volume.created()));
         Optional<String> origin = volume.origin()
                 .filter(one -> isOf(one, state.application().release()))
                 .map(Origin::id);
-        return !deployedSince
-                && origin.isPresent()
-                && !origin.equals(state.current().map(Stored::uid));
+        return (recorded || !deployedSince) && origin.isPresent() && !origin.equals(current);
     }
 
     private static boolean succeeded(Stored revision, ReleaseState state) {

@@ -122,7 +122,7 @@ public final class Origins implements VolumeUser {
         if (OriginRules.isAhead(origin, state)) {
             return compare(origin, revision).isEmpty();
         }
-        if (!OriginRules.isRestored(volume, state)) {
+        if (!OriginRules.isRestored(volume, state, data.requireVolumes().originsInUse())) {
             return true;
         }
         // The running version migrates restored data, but cannot be expected to change the passwords in it.

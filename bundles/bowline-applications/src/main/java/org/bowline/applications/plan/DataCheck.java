@@ -85,7 +85,9 @@ public final class DataCheck {
             }
             Optional<Origin> origin = volume.origin();
             if (origin.isPresent()
-                    && (adopted || OriginRules.isAhead(origin.get(), state) || OriginRules.isRestored(volume, state))) {
+                    && (adopted
+                            || OriginRules.isAhead(origin.get(), state)
+                            || OriginRules.isRestored(volume, state, volumes().originsInUse()))) {
                 origins.compare(origin.get(), to).forEach(text -> plan.warn(volume.claimName() + ": " + text));
             } else if (adopted) {
                 plan.warn(volume.claimName()

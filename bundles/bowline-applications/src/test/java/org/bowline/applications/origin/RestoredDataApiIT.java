@@ -10,6 +10,7 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.api.Volumes.SavedData;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,17 @@ class RestoredDataApiIT extends ModuleFixture {
         complete(uninstall());
         complete(install(""));
         assertThat(applied()).containsEntry("password", "original");
+    }
+
+    @Test
+    void restoredDataKeepsItsPasswordAfterTheClockWasSetBack() throws IOException {
+        complete(upgrade("password: hunter22"));
+        saved.add(new SavedData(volumes.get(0).claim(), "last", Optional.of(origin())));
+
+        restoreFirstAt(Instant.EPOCH);
+
+        assertThat(origin()).isEqualTo(first);
+        assertThat(upgrade("").plan().warnings()).anyMatch(text -> text.contains("another value of password"));
     }
 
     @Test
