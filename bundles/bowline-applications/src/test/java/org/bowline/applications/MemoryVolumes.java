@@ -76,6 +76,7 @@ final class MemoryVolumes implements Volumes {
                         volume.claim(),
                         volume.host(),
                         volume.hostName(),
+                        volume.linked(),
                         volume.bytes(),
                         volume.created(),
                         Optional.of(origin),

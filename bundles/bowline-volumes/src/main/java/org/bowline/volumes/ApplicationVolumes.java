@@ -111,6 +111,7 @@ public final class ApplicationVolumes implements Volumes {
                 source.claim(),
                 source.host(),
                 view.name(source.host()),
+                view.member(source.host()).isPresent(),
                 Optional.ofNullable(volume.bytes()),
                 volume.created(),
                 catalog.origins().of(source.volume()),

@@ -178,10 +178,9 @@ final class PlanBuilder {
         List<Volume> erased = volumes.stream()
                 .filter(volume -> claims.contains(volume.claimName()))
                 .toList();
-        List<Volume> unlinked = erased.stream()
-                .filter(volume -> volume.hostName().equals(volume.host().value()))
-                .toList();
-        addVolumes(erased.stream().filter(volume -> !unlinked.contains(volume)).toList(), "erased");
+        List<Volume> unlinked =
+                erased.stream().filter(volume -> !volume.linked()).toList();
+        addVolumes(erased.stream().filter(Volume::linked).toList(), "erased");
         addVolumes(unlinked, "no longer listed, but its files stay on the unlinked host");
         addVolumes(volumes.stream().filter(volume -> !erased.contains(volume)).toList(), "kept");
         if (!erased.isEmpty()) {

@@ -45,6 +45,7 @@ class RestoredDataApiIT extends ModuleFixture {
                 old.claim(),
                 old.host(),
                 old.hostName(),
+                old.linked(),
                 old.bytes(),
                 time,
                 Optional.of(first),

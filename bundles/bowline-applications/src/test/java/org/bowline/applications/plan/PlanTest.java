@@ -9,6 +9,7 @@ import static org.bowline.applications.Fixtures.rolledBack;
 import static org.bowline.applications.Fixtures.stored;
 import static org.bowline.applications.Fixtures.volume;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -259,7 +260,16 @@ class PlanTest {
 
     @Test
     void aVolumeOnAnUnlinkedHostIsNotListedAsErased() {
-        Plan plan = erasing(new Volume("a", "shop/rows", HOST, HOST.value(), Optional.empty()));
+        Plan plan = erasing(new Volume(
+                "a",
+                "shop/rows",
+                HOST,
+                HOST.value(),
+                false,
+                Optional.empty(),
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.empty()));
 
         assertThat(section(plan, "Volumes")).singleElement().asString().contains("files stay");
     }

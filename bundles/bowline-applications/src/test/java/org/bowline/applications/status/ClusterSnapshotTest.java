@@ -53,7 +53,7 @@ class ClusterSnapshotTest {
                 """);
         Reason full = new Reason("The disk is full", "Free space.");
         Volume volume = new Volume(
-                "pv", claim, HOST, "b", Optional.empty(), Instant.EPOCH, Optional.empty(), Optional.of(full));
+                "pv", claim, HOST, "b", true, Optional.empty(), Instant.EPOCH, Optional.empty(), Optional.of(full));
         List<Node> nodes = List.of(new Node("b", HOST, "b", "192.0.2.2", false, true, true));
         return new ClusterSnapshot(ClusterState.of(List.of(killed)), nodes, List.of(volume))
                 .rootCause(PodState.of(killed, nodes))

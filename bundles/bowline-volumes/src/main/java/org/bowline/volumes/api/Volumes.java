@@ -38,6 +38,7 @@ public interface Volumes {
      *
      * @param id the name of its PersistentVolume
      * @param hostName the host's id if it is no longer linked
+     * @param linked whether its host is in the group. If not, its files cannot be erased
      * @param bytes the approximate size of its files; empty until its host has measured them
      * @param created when its claim got it, for example in a restore
      * @param origin empty unless an application is known to have written the data
@@ -48,12 +49,13 @@ public interface Volumes {
             String claim,
             HostId host,
             String hostName,
+            boolean linked,
             Optional<Long> bytes,
             Instant created,
             Optional<Origin> origin,
             Optional<Reason> stopped) {
         public Volume(String id, String claim, HostId host, String hostName, Optional<Long> bytes) {
-            this(id, claim, host, hostName, bytes, Instant.EPOCH, Optional.empty(), Optional.empty());
+            this(id, claim, host, hostName, true, bytes, Instant.EPOCH, Optional.empty(), Optional.empty());
         }
 
         /** Returns the claim's name without its namespace. */
