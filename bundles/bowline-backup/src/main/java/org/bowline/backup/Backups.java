@@ -272,7 +272,7 @@ public final class Backups {
 
     /** Verifies a whole backup, and returns its plan with the findings as warnings. */
     public Plan verify(InputStream backup, RestoreOptions options, Plan plan) throws IOException {
-        return RestorePlanner.withWarnings(plan, verify(backup, options));
+        return plan.withWarnings(verify(backup, options));
     }
 
     /**

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
@@ -239,20 +238,5 @@ final class RestorePlanner {
         return backup.onlyLeader()
                 ? "The host was the only leader. Unless another host has taken over, you must take over afterwards."
                 : "The host rejoins its group. If all leaders are lost, you must take over afterwards.";
-    }
-
-    /** Adds the warnings that a plan lacks, and keeps its fingerprint. */
-    static Plan withWarnings(Plan plan, List<String> added) {
-        List<String> warnings = Stream.concat(plan.warnings().stream(), added.stream())
-                .distinct()
-                .toList();
-        return new Plan(
-                plan.title(),
-                plan.changes(),
-                plan.stays(),
-                warnings,
-                plan.missing(),
-                plan.phrase(),
-                plan.fingerprint());
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 
 /**
@@ -64,6 +65,13 @@ public record Plan(
     @JsonProperty
     public Optional<Reason> refused() {
         return missing.stream().findFirst().map(Missing::reason);
+    }
+
+    /** Returns a copy that also has these warnings, without duplicates. The fingerprint stays the same. */
+    public Plan withWarnings(List<String> added) {
+        List<String> all =
+                Stream.concat(warnings.stream(), added.stream()).distinct().toList();
+        return new Plan(title, changes, stays, all, missing, phrase, fingerprint);
     }
 
     /** Starts building a plan. */

@@ -3,6 +3,7 @@ package org.bowline.api.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -14,6 +15,15 @@ class PlanTest {
 
     private static Plan.Builder restore() {
         return Plan.titled("Restore shop");
+    }
+
+    @Test
+    void addingWarningsChangesNothingElse() {
+        Plan.Builder plan =
+                restore().basedOn("1").phrase("shop").refuse(NO_QUORUM).warning("old");
+        Plan extended = plan.build().withWarnings(List.of("old", "new"));
+
+        assertThat(extended).isEqualTo(plan.warning("new").build());
     }
 
     @Test
