@@ -199,7 +199,7 @@ public class ModuleReplacementSlowIT {
 
     /** Writes a repository with the next version of the feature. */
     private URI nextVersion(String feature) throws Exception {
-        Path folder = Files.createTempDirectory("bowline-next-");
+        Path folder = Files.createTempDirectory(Path.of(System.getProperty("karaf.data")), "bowline-next-");
         Path jar = folder.resolve(feature + ".jar");
         String location = features.getFeature(feature, version()).getBundles().stream()
                 .map(info -> info.getLocation())
