@@ -136,7 +136,7 @@ public final class NodeTasks implements ProtocolHandler {
         this.local = local;
         this.replicator = replicator;
         this.volumes = volumes;
-        rpc = new Rpc(peers, protocol());
+        rpc = new Rpc(new NamedPeers(peers, group), protocol());
         restoring.execute(this::cleanUp);
     }
 
@@ -219,7 +219,7 @@ public final class NodeTasks implements ProtocolHandler {
         } catch (RefusedException | InterruptedIOException e) {
             throw e;
         } catch (IOException e) {
-            String cause = SnapshotRefusals.detail(e, host, group.view());
+            String cause = SnapshotRefusals.detail(e);
             throw new IOException("The request to " + group.view().name(host) + " failed: " + cause, e);
         }
     }

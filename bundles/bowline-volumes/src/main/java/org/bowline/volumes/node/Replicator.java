@@ -107,7 +107,7 @@ public final class Replicator implements ProtocolHandler {
             @Reference SnapshotCatalog catalog,
             @Reference LocalStore local) {
         this.group = group;
-        this.peers = peers;
+        this.peers = new NamedPeers(peers, group);
         this.catalog = catalog;
         this.local = local;
         clusters = group.slice(Cluster.SLICE, Cluster.class);
@@ -305,9 +305,7 @@ public final class Replicator implements ProtocolHandler {
                     throw e;
                 }
                 problem = new IOException(
-                        "cannot fetch from " + group.view().name(source) + ": "
-                                + SnapshotRefusals.detail(e, source, group.view()),
-                        e);
+                        "cannot fetch from " + group.view().name(source) + ": " + SnapshotRefusals.detail(e), e);
             }
         }
     }

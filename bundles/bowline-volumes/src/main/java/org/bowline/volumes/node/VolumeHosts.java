@@ -107,7 +107,7 @@ public final class VolumeHosts implements ProtocolHandler {
         this.jobs = jobs;
         this.catalog = catalog;
         this.store = store;
-        rpc = new Rpc(peers, protocol());
+        rpc = new Rpc(new NamedPeers(peers, group), protocol());
         watch = group.watch(fencing::wake);
         fencing.start();
         measuring.start();
@@ -169,13 +169,7 @@ public final class VolumeHosts implements ProtocolHandler {
         if (host.equals(group.view().self())) {
             return type.cast(execute(host, Rpc.Request.of(method, argument)));
         }
-        try {
-            return rpc.call(host, method, argument, type);
-        } catch (RefusedException | InterruptedIOException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new IOException(SnapshotRefusals.detail(e, host, group.view()), e);
-        }
+        return rpc.call(host, method, argument, type);
     }
 
     @Override

@@ -5,8 +5,6 @@ import java.nio.file.FileSystemException;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.bowline.api.group.GroupView;
-import org.bowline.api.identity.HostId;
 
 /** The refusals of this module. */
 public final class SnapshotRefusals {
@@ -66,11 +64,6 @@ public final class SnapshotRefusals {
 
     public static boolean isFinal(IOException e) {
         return e instanceof RefusedException refused && refused.refusal() == FAILED;
-    }
-
-    /** Like {@link #detail(Throwable)}, for a request to a host. The transport knows only its id, not its name. */
-    public static String detail(IOException e, HostId host, GroupView view) {
-        return detail(e).replace(host.value(), view.name(host));
     }
 
     /** Returns the message of an exception without the title and the fix of a refusal. */
