@@ -110,12 +110,14 @@ class SnapshotControllerApiIT extends VolumeScenario {
     void anUnrelatedChangeRebuildsNoIndex() throws Exception {
         snapshot("first");
         ClusterVolumes before = a.reader.cached();
+        VolumeIndex recorded = a.reader.withoutCluster().volumes();
 
         createPod("web");
         site.setLeaving(Set.of());
 
         assertThat(a.reader.cached().volumes()).isSameAs(before.volumes());
         assertThat(a.reader.cached().snapshots()).isSameAs(before.snapshots());
+        assertThat(a.reader.withoutCluster().volumes()).isSameAs(recorded);
     }
 
     @Test
