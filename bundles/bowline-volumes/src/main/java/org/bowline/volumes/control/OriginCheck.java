@@ -106,12 +106,10 @@ record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
         }
     }
 
-    /** Refuses a restore whose plan nobody reads. A site backup is exempt, because it includes the applications. */
+    /** Refuses a restore whose plan nobody reads. */
     void requireMatch(Job job) throws IOException {
         for (Job.Item item : job.items()) {
-            Optional<Origin> origin = restored(item)
-                    .filter(snapshot -> snapshot.trigger() != Snapshot.Trigger.BACKUP)
-                    .flatMap(Snapshot::origin);
+            Optional<Origin> origin = restored(item).flatMap(OriginCheck::originToMatch);
             List<String> mismatches = origin.isPresent() ? mismatches(item.to().claim(), origin.get()) : List.of();
             if (!mismatches.isEmpty()) {
                 throw new RefusedException(
@@ -122,7 +120,12 @@ record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
         }
     }
 
-    private List<String> mismatches(String claim, Origin origin) throws IOException {
+    /** A site backup is exempt, because it includes the applications. */
+    static Optional<Origin> originToMatch(Snapshot snapshot) {
+        return snapshot.trigger() == Snapshot.Trigger.BACKUP ? Optional.empty() : snapshot.origin();
+    }
+
+    List<String> mismatches(String claim, Origin origin) throws IOException {
         Optional<VolumeUser> user = jobs.user();
         return user.isPresent()
                 ? user.get().mismatches(claim, origin)

@@ -2,14 +2,17 @@ package org.bowline.volumes.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.VolumeUser;
 import org.bowline.volumes.api.Volumes;
@@ -23,6 +26,7 @@ class VolumeUserApiIT extends VolumeScenario {
 
     private volatile List<String> operations = List.of();
     private volatile Origin installed = FIRST;
+    private final AtomicInteger comparisons = new AtomicInteger();
     private Replacement restore;
 
     @BeforeEach
@@ -35,6 +39,7 @@ class VolumeUserApiIT extends VolumeScenario {
 
             @Override
             public List<String> mismatches(String claim, Origin origin) {
+                comparisons.incrementAndGet();
                 return origin.equals(installed) ? List.of() : List.of("Another version");
             }
 
@@ -80,6 +85,29 @@ class VolumeUserApiIT extends VolumeScenario {
         assertThatIOException()
                 .isThrownBy(() -> a.replacements.startAutomatically(Job.Type.RESTORE, namespace, volume -> true))
                 .withMessageContaining("Another version");
+    }
+
+    @Test
+    void theRefusalOfAnAutomaticRestoreIsShownInAdvanceUntilASnapshotMatches() throws IOException {
+        AutoRestoreCheck check = new AutoRestoreCheck(a.agent.group, site.settings, a.reader, a.jobs);
+        resources.push(check::close);
+        deploy(SECOND);
+        assertThat(check.round()).isEqualTo(ReconcileLoop.IDLE);
+        assertThat(check.problems()).isEmpty();
+
+        site.set("autoRestore", namespace);
+        await().untilAsserted(() -> {
+            check.round();
+            assertThat(check.problems()).singleElement().asString().contains(original.claim(), "Another version");
+        });
+        check.round();
+        assertThat(comparisons).hasValue(1);
+
+        snapshot("tuesday");
+        await().untilAsserted(() -> {
+            check.round();
+            assertThat(check.problems()).isEmpty();
+        });
     }
 
     @Test
