@@ -58,6 +58,11 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
     }
 
     @Override
+    public Plan planRecovery() {
+        return planRestore(Instant.EPOCH);
+    }
+
+    @Override
     public Plan planDeletion() {
         return Plan.titled("").warning("last snapshot").build();
     }

@@ -47,5 +47,11 @@ public interface ClusterStorage {
      * Describes what it means for the data if the cluster's objects return to an earlier time. Must work without a
      * quorum. If the plan has a phrase, the user must type it in addition to the cluster's name.
      */
-    Plan planRestore(Instant takenAt);
+    Plan planRestore(Instant takenAt) throws IOException;
+
+    /**
+     * Describes what it means for the data if the cluster continues with the objects of one node, which may have missed
+     * changes. Must work without a quorum.
+     */
+    Plan planRecovery() throws IOException;
 }

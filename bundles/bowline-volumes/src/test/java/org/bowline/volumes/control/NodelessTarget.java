@@ -214,7 +214,8 @@ final class NodelessTarget implements SafetyTarget {
     }
 
     private void restoreEtcd(Choices choices) throws IOException {
-        site.leader();
+        RefusedException.throwIf(
+                get(NodeEvacuation.class).planRestore(Instant.EPOCH).refused());
         int index = choices.pickEarlier(
                 IntStream.range(0, etcdSnapshots.size()).boxed().toList());
         site.etcdMembers.removeIf(host -> !host.isConnected());

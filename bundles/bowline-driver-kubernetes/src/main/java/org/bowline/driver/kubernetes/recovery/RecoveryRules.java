@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.recovery;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,8 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             409,
             "A recovery is running",
             "Wait for it to finish, or cancel it on the Activity page.");
+    private static final String UNCHECKED_FENCES =
+            "Replaced volumes cannot be checked without the volumes module. Start the agent on every running node first, or writes may be lost";
     private static final Duration COMMIT_DEADLINE = Duration.ofMinutes(2);
     private static final Duration REBUILD_DEADLINE = Duration.ofMinutes(15);
 
@@ -43,7 +46,8 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 hosts.spec().assignment().cluster(), snapshot, group.generation(), previousEpoch, bootId, first);
     }
 
-    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning, List<ClusterStorage> storages) {
+    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning, List<ClusterStorage> storages)
+            throws IOException {
         NodeSpec spec = seed.hosts().spec();
         String name = seed.hosts().hostName(spec.self());
         Plan.Builder plan = Plan.titled(titleOf(job))
@@ -60,6 +64,12 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                     .warning("Changes that had not reached " + name + " are lost")
                     .warning("Volumes on lost hosts stay unavailable until the host returns or you use volume:restore")
                     .warning("Afterwards, replace or remove the nodes that are lost for good");
+            Optional<ClusterStorage> storage = findStorage(storages);
+            if (storage.isPresent()) {
+                plan.include(storage.get().planRecovery());
+            } else {
+                plan.warning(UNCHECKED_FENCES);
+            }
         } else {
             plan.change("", "etcd returns to the snapshot " + job.snapshot())
                     .change("", "All containers are restarted")
@@ -85,13 +95,19 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         return plan.build();
     }
 
-    private static void describeData(
-            Plan.Builder plan, String cluster, @Nullable Instant takenAt, List<ClusterStorage> storages) {
-        Optional<ClusterStorage> storage = storages.stream()
+    private static Optional<ClusterStorage> findStorage(List<ClusterStorage> storages) {
+        return storages.stream()
                 .filter(one -> one.driver().equals("kubernetes"))
                 .findFirst();
+    }
+
+    private static void describeData(
+            Plan.Builder plan, String cluster, @Nullable Instant takenAt, List<ClusterStorage> storages)
+            throws IOException {
+        Optional<ClusterStorage> storage = findStorage(storages);
         if (storage.isEmpty()) {
             plan.warning("The volumes module is not running, so the applications with newer data are not listed")
+                    .warning(UNCHECKED_FENCES)
                     .phrase(cluster + "-unchecked");
         } else if (takenAt != null) {
             Plan data = storage.get().planRestore(takenAt);

@@ -385,8 +385,12 @@ class RecoveriesTest {
                 ClusterStorage.class,
                 (self, method, arguments) -> method.getName().equals("driver")
                         ? "kubernetes"
-                        : Plan.titled("").phrase("at-risk").build()));
+                        : Plan.titled("")
+                                .phrase("at-risk")
+                                .warning(method.getName())
+                                .build()));
 
+        assertThat(recoveries.plan("").warnings()).contains("planRecovery");
         assertThat(recoveries.plan("").phrase()).isEqualTo("plant");
         assertRefused("not-confirmed", "plant", Approval.ANY);
         recoveries.recover(SNAPSHOT, "plant-at-risk", Approval.ANY, Actor.SYSTEM);
