@@ -207,6 +207,11 @@ public final class LocalStore {
         }
     }
 
+    /** Starts the next collection without waiting for its interval. */
+    void wake() {
+        loop.wake();
+    }
+
     private Duration maintain() {
         long spent = 0;
         try {

@@ -132,21 +132,23 @@ class LocalStoreTest {
             chunks.flush();
             corrupt(bytes);
             assertThat(chunks.read(absent)).isEmpty();
-            assertCollectsGarbage(chunks);
+            assertCollectsGarbage(store);
 
             Snapshot.Contents contents = new Snapshot.Contents(absent, NOW, 0, 0);
             host.catalog.edit(edit -> edit.add(
                     "unfinished", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
 
-            assertCollectsGarbage(chunks);
+            assertCollectsGarbage(store);
         } finally {
             store.close();
         }
     }
 
-    private static void assertCollectsGarbage(ChunkStore chunks) throws IOException {
+    private static void assertCollectsGarbage(LocalStore store) throws IOException {
+        ChunkStore chunks = store.open();
         Digest garbage = chunks.put(new byte[] {2});
-        await().atMost(Duration.ofMinutes(1)).until(() -> !chunks.has(garbage));
+        store.wake();
+        await().until(() -> !chunks.has(garbage));
     }
 
     @Test
