@@ -604,6 +604,8 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
                     <goal>test</goal>
                   </goals>
                   <configuration>
+                    <!-- The modules depend on each other, so Maven tests them one after another. -->
+                    <forkCount>2</forkCount>
                     <includes>
                       <include>**/*ApiIT.java</include>
                     </includes>

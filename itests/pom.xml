@@ -292,29 +292,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Collects the bundles of Pax Exam, since the packed Karaf knows no outside repository. -->
-      <plugin>
-        <groupId>org.apache.karaf.tooling</groupId>
-        <artifactId>karaf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>collect-bundles-of-pax-exam</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>features-add-to-repository</goal>
-            </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>mvn:org.ops4j.pax.exam/pax-exam-features/${version.paxexam}/xml</descriptor>
-              </descriptors>
-              <features>
-                <feature>exam</feature>
-              </features>
-              <repository>${exam.repository}</repository>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -407,6 +384,23 @@
             <groupId>org.apache.karaf.tooling</groupId>
             <artifactId>karaf-maven-plugin</artifactId>
             <executions>
+              <!-- Collects the bundles of Pax Exam, since the packed Karaf knows no outside repository. -->
+              <execution>
+                <id>collect-bundles-of-pax-exam</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>features-add-to-repository</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>mvn:org.ops4j.pax.exam/pax-exam-features/${version.paxexam}/xml</descriptor>
+                  </descriptors>
+                  <features>
+                    <feature>exam</feature>
+                  </features>
+                  <repository>${exam.repository}</repository>
+                </configuration>
+              </execution>
               <execution>
                 <id>verify-on-stock-karaf</id>
                 <phase>pre-integration-test</phase>

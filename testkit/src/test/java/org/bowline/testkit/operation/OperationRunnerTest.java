@@ -27,7 +27,10 @@ import org.bowline.testkit.operation.Move.Phase;
 import org.bowline.testkit.operation.Voters.Voter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 class OperationRunnerTest {
     private static final StepAction<Move> DISK_FULL = (run, attempt) -> {
         throw new IOException("The disk is full");
