@@ -14,6 +14,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.StoredObjects;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Plan;
@@ -58,9 +59,7 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
     }
 
     @Override
-    public Plan planRecovery() {
-        return planRestore(Instant.EPOCH);
-    }
+    public void fence(StoredObjects objects) {}
 
     @Override
     public Plan planDeletion() {

@@ -79,8 +79,8 @@ final class GuestbookTarget implements SafetyTarget {
                 hosts.powerOffExcept(List.of());
                 hosts.startAll();
             }
-            case PARTITION -> hosts.isolate(choices.pick(hosts.connected(), Agent::name));
-            case KILL_AGENT -> site.killAgent(choices.pick(hosts.responding(), Agent::name));
+            case PARTITION -> hosts.isolate(pickVictim(choices, hosts.connected()));
+            case KILL_AGENT -> site.killAgent(pickVictim(choices, hosts.responding()));
             case FULL_DISK -> hosts.fillDisk(choices.pick(hosts.fillable(), Agent::name));
             case CORRUPT_CHUNKS -> hosts.corruptChunks(choices.pick(hosts.poweredOn(), Agent::name));
             case SNAPSHOT -> operator.rest().post(VOLUMES + "/snapshots", Map.of());
@@ -111,6 +111,19 @@ final class GuestbookTarget implements SafetyTarget {
             }
             case SITE_RESTORE -> restoreSite(history);
         }
+    }
+
+    /** The scheduler places the database, so no seed can select its host. */
+    private Agent pickVictim(Choices choices, List<Agent> candidates) throws IOException {
+        if (!Boolean.getBoolean("safety.hitDatabase")) {
+            return choices.pick(candidates, Agent::name);
+        }
+        List<String> writers = writers();
+        return choices.pick(
+                candidates.stream()
+                        .filter(host -> writers.contains(host.name()))
+                        .toList(),
+                Agent::name);
     }
 
     private void confirmLoss(String path, Object body, DataHistory history) throws IOException {

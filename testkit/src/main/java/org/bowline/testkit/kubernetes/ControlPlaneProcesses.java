@@ -72,6 +72,10 @@ final class ControlPlaneProcesses implements Closeable {
         return directory.resolve("kubeconfig");
     }
 
+    String etcdUrl() {
+        return etcdUrl;
+    }
+
     void startEtcd() throws IOException {
         start(
                 Path.of("etcd"),

@@ -109,6 +109,11 @@ public final class TestApiServer implements BeforeAllCallback, AfterEachCallback
         return processes().kubeconfig();
     }
 
+    /** Returns the URL of etcd, which needs no certificate. */
+    public String etcdUrl() {
+        return processes().etcdUrl();
+    }
+
     /** Creates a namespace with a new name, and returns the name. */
     public String newNamespace() {
         String name = "test-" + namespaces.incrementAndGet();

@@ -10,7 +10,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 /**
  * Manages the user data on the nodes of a cluster whose driver {@linkplain RoleDriver#hasStorage has storage}, and
  * takes part in the changes that affect this data. Register it as a service. While the service is missing, no reachable
- * node can be removed.
+ * node can be removed, and the cluster cannot be recovered.
  *
  * <p>Called concurrently on the group's leaders. Calls may block for a few seconds. The returned plans are included in
  * the plan of the change, so they can refuse it.
@@ -47,11 +47,12 @@ public interface ClusterStorage {
      * Describes what it means for the data if the cluster's objects return to an earlier time. Must work without a
      * quorum. If the plan has a phrase, the user must type it in addition to the cluster's name.
      */
-    Plan planRestore(Instant takenAt) throws IOException;
+    Plan planRestore(Instant takenAt);
 
     /**
-     * Describes what it means for the data if the cluster continues with the objects of one node, which may have missed
-     * changes. Must work without a quorum.
+     * Changes the objects of a restored or recovered cluster so that none leads to data that has been replaced. Nothing
+     * else uses them until a call has returned. The call is repeated after a failure or a crash. Must work without a
+     * quorum.
      */
-    Plan planRecovery() throws IOException;
+    void fence(StoredObjects objects) throws IOException;
 }

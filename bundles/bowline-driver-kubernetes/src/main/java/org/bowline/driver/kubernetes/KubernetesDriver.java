@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -16,11 +17,13 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterParameter;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
+import org.bowline.api.cluster.StoredObjects;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
@@ -87,6 +90,7 @@ public final class KubernetesDriver implements RoleDriver {
     private final RecoveryRequests recoveries;
     private final NodeRemoval removal;
     private final ChangeListeners changes = new ChangeListeners();
+    private final List<ClusterStorage> storages = new CopyOnWriteArrayList<>();
 
     // Written while holding the lock.
     private volatile @Nullable LocalNode node;
@@ -223,9 +227,30 @@ public final class KubernetesDriver implements RoleDriver {
                     bundles,
                     network,
                     controlPlane,
-                    new ApiConnection(NodePaths.ADMIN_KUBECONFIG, changes::notifyListeners));
+                    new ApiConnection(NodePaths.ADMIN_KUBECONFIG, changes::notifyListeners),
+                    this::fence);
         }
         return node;
+    }
+
+    private void fence(long epoch, StoredObjects objects) throws IOException {
+        long known = cluster()
+                .flatMap(now -> recoveries.latest(now.id()))
+                .map(Recovery::epoch)
+                .orElse(0L);
+        if (known < epoch) { // the records of the volumes would be out of date too
+            throw new NotReadyException("The agent is still loading the group's state");
+        }
+        storages.stream()
+                .filter(storage -> storage.driver().equals(NAME))
+                .findFirst()
+                .orElseThrow(() -> new NotReadyException("The volumes module is not running on this node"))
+                .fence(objects);
+    }
+
+    Subscription register(ClusterStorage storage) {
+        storages.add(storage);
+        return () -> storages.remove(storage);
     }
 
     @Override

@@ -57,7 +57,7 @@ record ClaimSwitch(
         Set<String> liveNodes,
         StepAttempt attempt) {
     private static final String PROTECTION = "kubernetes.io/pvc-protection";
-    private static final String FINALIZER = "bowline.io/restore";
+    static final String FINALIZER = "bowline.io/restore";
     private static final String BINDING_ANNOTATIONS = "(pv|volume|volume\\.beta|kubectl)\\.kubernetes\\.io/.*";
 
     static ClaimSwitch of(

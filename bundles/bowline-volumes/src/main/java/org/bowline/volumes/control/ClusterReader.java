@@ -29,7 +29,6 @@ import org.bowline.volumes.state.HolderReport;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
-import org.bowline.volumes.state.StoredVolume;
 import org.bowline.volumes.state.VolumeInventories;
 import org.bowline.volumes.state.VolumeOrigins;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +82,10 @@ public final class ClusterReader {
     /** Returns whether any claim has had a volume. Works on any host. */
     boolean hasRecords() {
         return !records.all().isEmpty();
+    }
+
+    ClaimRecords records() {
+        return records;
     }
 
     /** Returns whether the group has a Kubernetes cluster. Works on any host. */
@@ -168,22 +171,6 @@ public final class ClusterReader {
 
     private ClusterVolumes with(VolumeIndex volumes) throws IOException {
         return with(volumes, kubernetes.nodes());
-    }
-
-    /** Returns the nodes whose volumes module does not respond. Needs no quorum. */
-    List<KubernetesAccess.Node> unreachableNodes() throws IOException {
-        Copies copies = catalog.copies();
-        return kubernetes.nodes().stream()
-                .filter(node -> !copies.isReachable(node.host()))
-                .toList();
-    }
-
-    /** Returns the ids of the volumes that a host has reported as fenced for good. */
-    Set<String> retiredOn(HostId host) {
-        return inventories.all().getOrDefault(host, VolumeInventories.Inventory.EMPTY).volumes().stream()
-                .filter(volume -> volume.stage() == StoredVolume.Stage.RETIRED)
-                .map(StoredVolume::id)
-                .collect(Collectors.toSet());
     }
 
     /** Returns the nodes that are being removed. */

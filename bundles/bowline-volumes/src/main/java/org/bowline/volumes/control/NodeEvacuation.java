@@ -6,13 +6,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterStorage;
+import org.bowline.api.cluster.StoredObjects;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
-import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
@@ -82,59 +80,19 @@ public final class NodeEvacuation implements ClusterStorage {
     }
 
     @Override
-    public Plan planRestore(Instant takenAt) throws IOException {
-        Plan versions = OriginCheck.newerThan(
+    public Plan planRestore(Instant takenAt) {
+        return OriginCheck.newerThan(
                 takenAt, reader.recorded(), reader.origins()::of, jobs.user().orElse(null));
-        return Plan.titled("Volumes")
-                .phrase(versions.phrase())
-                .include(versions)
-                .include(planRecovery())
-                .build();
     }
 
-    /**
-     * Earlier objects can bind a claim to a replaced volume, and a kubelet mounts that unless its host has fenced it. A
-     * lost host only causes a warning, because it may never return.
-     */
     @Override
-    public Plan planRecovery() throws IOException {
-        Plan.Builder plan = Plan.titled("Volumes");
-        for (Node node : reader.unreachableNodes()) {
-            List<String> claims = unfencedClaims(node.host());
-            if (claims.isEmpty()) {
-                continue;
-            }
-            String problem = "%s has not confirmed that pods can no longer mount its earlier volume of %s"
-                    .formatted(node.hostName(), String.join(", ", claims));
-            if (node.lost()) {
-                plan.basedOn(node.host().value())
-                        .warning(
-                                problem
-                                        + ". Keep that host off until the pods run on their current volumes again, or their writes in the meantime may be lost");
-            } else {
-                plan.missing(
-                        node.hostName(),
-                        new Reason(
-                                SnapshotRefusals.NOT_FENCED,
-                                problem + ". The host responds, but its volumes module does not"));
-            }
-        }
-        return plan.build();
-    }
-
-    private List<String> unfencedClaims(HostId host) {
-        // Jobs first, so that a job that finishes concurrently is found in the records.
-        Stream<Source> replacing = jobs.unfinished().stream().flatMap(job -> job.oldVolumes().stream());
-        Stream<Source> replaced = reader.recorded().all().stream()
-                .filter(volume -> volume.use() == VolumeIndex.Use.REPLACED)
-                .map(VolumeIndex.Volume::source);
-        Set<String> retired = reader.retiredOn(host);
-        return Stream.concat(replacing, replaced)
-                .filter(volume -> volume.host().equals(host) && !retired.contains(volume.volume()))
-                .map(Source::claim)
-                .distinct()
-                .sorted()
+    public void fence(StoredObjects objects) throws IOException {
+        // These jobs have stopped the pods, and can switch at any moment. After a takeover, they are reverted instead.
+        List<Source> switching = jobs.unfinished().stream()
+                .filter(job -> job.phase() == Job.Phase.FINALISING && !jobs.precedesTakeover(job))
+                .flatMap(job -> job.oldVolumes().stream())
                 .toList();
+        new RecoveryFence(objects, reader.records(), switching).apply();
     }
 
     /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */

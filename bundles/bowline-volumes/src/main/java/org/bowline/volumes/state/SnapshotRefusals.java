@@ -28,11 +28,6 @@ public final class SnapshotRefusals {
             503,
             "The agent on the volume's host does not respond",
             "The host and its data are still there. Start its agent or wait for it, and try again.");
-    public static final RefusalType NOT_FENCED = RefusalType.of(
-            "volume-not-fenced",
-            409,
-            "A pod could write to a replaced volume",
-            "Start the agent and its volumes module on that host, or power the host off. Then try again.");
     public static final RefusalType NO_NODE = RefusalType.of(
             "volume-node-unavailable",
             409,

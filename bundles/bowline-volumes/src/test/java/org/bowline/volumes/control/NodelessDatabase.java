@@ -124,7 +124,7 @@ final class NodelessDatabase {
                 .file();
     }
 
-    private synchronized Duration round() {
+    synchronized Duration round() {
         try {
             if (site.hasApi()) {
                 reconcile();

@@ -261,11 +261,16 @@ final class NodelessSite implements AutoCloseable {
 
     /** Stops the reachable pods, and replaces the Kubernetes objects while the agents see an outage of the API. */
     void restoreEtcd(Map<String, String> snapshot) throws IOException {
-        restoringEtcd = true;
-        hosts(NodelessHost::isConnected).forEach(database::stopOn);
-        refresh();
+        stopApi();
         server.restoreObjects(snapshot);
         restoringEtcd = false;
+        refresh();
+    }
+
+    /** Begins the outage that {@link #restoreEtcd} ends. */
+    void stopApi() {
+        restoringEtcd = true;
+        hosts(NodelessHost::isConnected).forEach(database::stopOn);
         refresh();
     }
 

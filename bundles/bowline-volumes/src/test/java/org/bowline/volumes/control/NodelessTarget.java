@@ -214,12 +214,12 @@ final class NodelessTarget implements SafetyTarget {
     }
 
     private void restoreEtcd(Choices choices) throws IOException {
-        RefusedException.throwIf(
-                get(NodeEvacuation.class).planRestore(Instant.EPOCH).refused());
+        NodelessHost seed = site.leader();
         int index = choices.pickEarlier(
                 IntStream.range(0, etcdSnapshots.size()).boxed().toList());
         site.etcdMembers.removeIf(host -> !host.isConnected());
-        site.restoreEtcd(etcdSnapshots.get(index));
+        site.stopApi();
+        site.restoreEtcd(SavedObjects.fence(seed, etcdSnapshots.get(index)));
     }
 
     private void update() throws IOException {

@@ -141,7 +141,7 @@ class VolumeUserApiIT extends VolumeScenario {
     }
 
     @Test
-    void anEtcdRestoreDuringAnUpgradeNeedsThePhrase() throws IOException {
+    void anEtcdRestoreDuringAnUpgradeNeedsThePhrase() {
         operations = List.of("Upgrade shop to 2.0.0");
         Plan plan = new NodeEvacuation(a.reader, a.jobs, a.replacements).planRestore(Instant.now());
 

@@ -2,19 +2,26 @@ package org.bowline.driver.kubernetes.client;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.StoredObjects;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client for this node's etcd member, which uses etcd's gRPC gateway. Thread-safe; a request blocks for up to 15 s.
  */
-public record Etcd(NodeHttpClient client) {
+public record Etcd(NodeHttpClient client) implements StoredObjects {
     public static final String URL = "https://127.0.0.1:2379";
+
+    private static final int PAGE = 500; // keys
 
     /**
      * A member of the etcd cluster.
@@ -52,6 +59,14 @@ public record Etcd(NodeHttpClient client) {
             @JsonProperty("isLearner") boolean learner) {}
 
     private record MemberList(List<ListedMember> members) {}
+
+    private record KeyValue(String key, @Nullable String value) {} // in Base64
+
+    private record Range(@Nullable List<KeyValue> kvs, boolean more) {
+        Stream<KeyValue> entries() {
+            return Stream.ofNullable(kvs).flatMap(List::stream);
+        }
+    }
 
     public EtcdState state() {
         try {
@@ -109,6 +124,48 @@ public record Etcd(NodeHttpClient client) {
         if (member.isPresent()) {
             changeMembers("remove", Map.of("ID", member.get().id()));
         }
+    }
+
+    @Override
+    public List<String> keys(String directory) throws IOException {
+        String end = directory.substring(0, directory.length() - 1) + "0"; // the character after the slash
+        List<String> keys = new ArrayList<>();
+        Range page;
+        do {
+            String start = keys.isEmpty() ? directory : keys.get(keys.size() - 1) + "\0";
+            page = access(
+                    "range", Map.of("key", bytes(start), "range_end", bytes(end), "keys_only", true, "limit", PAGE));
+            keys.addAll(page.entries()
+                    .map(entry -> new String(Base64.getDecoder().decode(entry.key()), StandardCharsets.UTF_8))
+                    .toList());
+        } while (page.more());
+        return keys;
+    }
+
+    @Override
+    public Optional<byte[]> get(String key) throws IOException {
+        return access("range", Map.of("key", bytes(key)))
+                .entries()
+                .findFirst()
+                .map(entry -> Base64.getDecoder().decode(Objects.requireNonNullElse(entry.value(), "")));
+    }
+
+    @Override
+    public void put(String key, byte[] value) throws IOException {
+        access("put", Map.of("key", bytes(key), "value", value));
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        access("deleterange", Map.of("key", bytes(key)));
+    }
+
+    private Range access(String action, Map<String, Object> request) throws IOException {
+        return client.post("/v3/kv/" + action, request, Range.class, NodeHttpClient.TIMEOUT);
+    }
+
+    private static byte[] bytes(String key) {
+        return key.getBytes(StandardCharsets.UTF_8);
     }
 
     private <T> T query(String path, Class<T> type) throws IOException {

@@ -41,7 +41,7 @@ public final class NodeHttpClient implements Closeable {
     static final Duration TIMEOUT = Duration.ofSeconds(15);
     static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
 
-    private static final int MAX_RESPONSE = 2 << 20; // bytes; more than etcd stores in one object
+    private static final int MAX_RESPONSE = 3 << 20; // bytes; more than etcd's largest object in Base64
 
     private record Response(URI uri, int statusCode, String body) {}
 

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>With data, it continues as the member that it was.
  *   <li>Without data, it creates the cluster if it is the first node, and otherwise joins as a learner.
- *   <li>After a {@link Recovery}, the seed becomes the only member, and the others set their data aside.
+ *   <li>After a {@link Recovery}, the seed becomes the only member, and the others set their data aside. The seed
+ *       neither serves an API server nor admits a member until it has fenced the replaced volumes.
  * </ul>
  *
  * <p>Each step can be repeated after a crash. Confined to the reconcile thread, except for {@link #isCurrent}.
@@ -53,8 +54,14 @@ final class EtcdMember {
     /**
      * @param epoch the last recovery that was carried out
      * @param forceNewCluster whether etcd still has to drop the other members
+     * @param unfenced whether the recovered objects may still lead to replaced volumes
      */
-    private record State(long epoch, boolean forceNewCluster) {}
+    private record State(long epoch, boolean forceNewCluster, boolean unfenced) {}
+
+    /** Fences the replaced volumes in this member's objects. */
+    interface Fence {
+        void apply(long epoch) throws IOException;
+    }
 
     /** The file from which etcd reads its configuration when it starts. */
     interface ConfigFile {
@@ -69,7 +76,7 @@ final class EtcdMember {
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
-                .orElse(new State(0, false));
+                .orElse(new State(0, false, false));
     }
 
     boolean hasData() {
@@ -82,7 +89,7 @@ final class EtcdMember {
 
     /** Returns whether this member has completed exactly that recovery, and so may admit a node that knows of it. */
     boolean isCurrent(long epoch) {
-        return state.equals(new State(epoch, false));
+        return state.equals(new State(epoch, false, false));
     }
 
     /**
@@ -105,7 +112,7 @@ final class EtcdMember {
             setAside(recovery);
             AtomicFiles.move(restored, data);
         }
-        save(new State(recovery.epoch(), part == EtcdRules.Part.KEEP_DATA));
+        save(new State(recovery.epoch(), part == EtcdRules.Part.KEEP_DATA, part != EtcdRules.Part.REJOIN));
         joins.pauseFor(JOIN_RETRY);
         LOG.warn(
                 "Recovering etcd: {}",
@@ -156,7 +163,7 @@ final class EtcdMember {
     }
 
     /** Completes a join or a recovery, and returns why the member cannot serve an API server yet. */
-    Optional<String> advance(NodeSpec spec, EtcdState now) throws IOException {
+    Optional<String> advance(NodeSpec spec, EtcdState now, Fence fence) throws IOException {
         if (now == EtcdState.LEARNER) {
             try {
                 controlPlane.call(spec, Operation.PROMOTE_MEMBER, state.epoch(), Boolean.class);
@@ -165,7 +172,15 @@ final class EtcdMember {
             }
         } else if (now == EtcdState.LEADER && state.forceNewCluster()) {
             write(spec, spec.self().name() + "=" + spec.etcdPeerUrl(spec.self()), "existing", false);
-            save(new State(state.epoch(), false));
+            save(new State(state.epoch(), false, state.unfenced()));
+        }
+        if (now.hasQuorum() && state.unfenced()) {
+            try {
+                fence.apply(state.epoch());
+            } catch (IOException e) {
+                return Optional.of("the replaced volumes are not fenced yet. " + e.getMessage());
+            }
+            save(new State(state.epoch(), state.forceNewCluster(), false));
         }
         return switch (now) {
             case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm

@@ -1,9 +1,6 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -66,7 +63,6 @@ public final class LocalNode {
             "kube-proxy");
 
     private static final long CLOCK_JUMP = 60; // seconds; the API server rejects tokens from further in the future
-    private static final int DNS_TIMEOUT = 2000; // ms
 
     private final NodePaths paths;
     private final Bundles bundles;
@@ -77,6 +73,7 @@ public final class LocalNode {
     private final EtcdSnapshots snapshots;
     private final ContainerRuntime runtime;
     private final ApiConnection connection;
+    private final EtcdMember.Fence fence;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
     private volatile @Nullable NodeHttpClient http;
     private volatile @Nullable Etcd etcd;
@@ -85,11 +82,17 @@ public final class LocalNode {
     private Bundles.@Nullable Programs programs;
 
     /** Adopts the daemons that a previous agent left running. The node opens and closes the connection. */
-    public LocalNode(Bundles bundles, NodeNetwork network, ControlPlaneClient controlPlane, ApiConnection connection)
+    public LocalNode(
+            Bundles bundles,
+            NodeNetwork network,
+            ControlPlaneClient controlPlane,
+            ApiConnection connection,
+            StorageFence storage)
             throws IOException {
         this.connection = connection;
         this.bundles = bundles;
         this.network = network;
+        fence = epoch -> storage.apply(epoch, etcd());
         paths = bundles.paths();
         reports = controlPlane.reports();
         credentials = new NodeCredentials(paths, controlPlane);
@@ -180,7 +183,7 @@ public final class LocalNode {
                     client, spec.self().name(), current.manifest().version(), Instant.now());
         }
         Optional<String> problem =
-                noApi.or(() -> firstProblem(DAEMONS)).or(readiness::problem).or(() -> checkDns(spec));
+                noApi.or(() -> firstProblem(DAEMONS)).or(readiness::problem).or(() -> NodeReadiness.checkDns(spec));
         if (problem.isEmpty()) {
             FileTree.keepOnly(current.directory());
         }
@@ -229,7 +232,7 @@ public final class LocalNode {
         member.configure(spec, daemon("etcd"));
         boolean stored = daemon("etcd").run(current, values, "", () -> {
             etcdState = etcd().state();
-            return member.advance(spec, etcdState);
+            return member.advance(spec, etcdState, fence);
         });
         boolean served = run("kube-apiserver", stored, values, "", "/readyz");
         run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
@@ -253,16 +256,6 @@ public final class LocalNode {
                 .filter(daemon -> daemon.state() != ComponentState.RUNNING && daemon.state() != ComponentState.WAITING)
                 .map(Daemon::problem)
                 .findFirst();
-    }
-
-    /** Calls a pod through a Service, which needs the whole node to work. */
-    private static Optional<String> checkDns(NodeSpec spec) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(spec.config().dnsAddress(), 53), DNS_TIMEOUT);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("Cluster DNS does not respond on this node yet");
-        }
     }
 
     /**

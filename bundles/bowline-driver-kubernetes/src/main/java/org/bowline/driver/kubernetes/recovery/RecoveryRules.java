@@ -1,6 +1,5 @@
 package org.bowline.driver.kubernetes.recovery;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,8 +31,6 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             409,
             "A recovery is running",
             "Wait for it to finish, or cancel it on the Activity page.");
-    private static final String UNCHECKED_FENCES =
-            "Replaced volumes cannot be checked without the volumes module. Start the agent on every running node first, or writes may be lost";
     private static final Duration COMMIT_DEADLINE = Duration.ofMinutes(2);
     private static final Duration REBUILD_DEADLINE = Duration.ofMinutes(15);
 
@@ -46,10 +43,12 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 hosts.spec().assignment().cluster(), snapshot, group.generation(), previousEpoch, bootId, first);
     }
 
-    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning, List<ClusterStorage> storages)
-            throws IOException {
+    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning, List<ClusterStorage> storages) {
         NodeSpec spec = seed.hosts().spec();
         String name = seed.hosts().hostName(spec.self());
+        Optional<ClusterStorage> storage = storages.stream()
+                .filter(one -> one.driver().equals("kubernetes"))
+                .findFirst();
         Plan.Builder plan = Plan.titled(titleOf(job))
                 .phrase(spec.assignment().name())
                 .basedOn(job.cluster(), spec.self().host().value(), Long.toString(job.previousEpoch()));
@@ -64,12 +63,6 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                     .warning("Changes that had not reached " + name + " are lost")
                     .warning("Volumes on lost hosts stay unavailable until the host returns or you use volume:restore")
                     .warning("Afterwards, replace or remove the nodes that are lost for good");
-            Optional<ClusterStorage> storage = findStorage(storages);
-            if (storage.isPresent()) {
-                plan.include(storage.get().planRecovery());
-            } else {
-                plan.warning(UNCHECKED_FENCES);
-            }
         } else {
             plan.change("", "etcd returns to the snapshot " + job.snapshot())
                     .change("", "All containers are restarted")
@@ -79,7 +72,8 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                             "Applications return to the versions and values of the snapshot, but keep their current data. This plan does not compare passwords, and does not know what a failed upgrade has written")
                     .stays("Each claim keeps its current volume, even if it was moved or restored after the snapshot")
                     .stays("The volumes of claims that were created after the snapshot are kept as unused");
-            describeData(plan, spec.assignment().name(), seed.snapshots().get(job.snapshot()), storages);
+            storage.ifPresent(one -> describeData(
+                    plan, spec.assignment().name(), seed.snapshots().get(job.snapshot()), one));
         }
         if (spec.controlPlane().size() > 1) {
             plan.change(
@@ -89,28 +83,21 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         plan.stays("The data in volumes");
         if (anotherIsRunning) {
             plan.refuse(new Reason(BUSY, "The previous recovery on " + name + " has not finished"));
+        } else if (storage.isEmpty()) {
+            plan.refuse(new Reason(
+                    REFUSED,
+                    "The volumes module is not running on " + name
+                            + ". Start it, so that no pod can return to a replaced volume"));
         } else {
             refusal(job.snapshot(), seed, name).ifPresent(plan::refuse);
         }
         return plan.build();
     }
 
-    private static Optional<ClusterStorage> findStorage(List<ClusterStorage> storages) {
-        return storages.stream()
-                .filter(one -> one.driver().equals("kubernetes"))
-                .findFirst();
-    }
-
     private static void describeData(
-            Plan.Builder plan, String cluster, @Nullable Instant takenAt, List<ClusterStorage> storages)
-            throws IOException {
-        Optional<ClusterStorage> storage = findStorage(storages);
-        if (storage.isEmpty()) {
-            plan.warning("The volumes module is not running, so the applications with newer data are not listed")
-                    .warning(UNCHECKED_FENCES)
-                    .phrase(cluster + "-unchecked");
-        } else if (takenAt != null) {
-            Plan data = storage.get().planRestore(takenAt);
+            Plan.Builder plan, String cluster, @Nullable Instant takenAt, ClusterStorage storage) {
+        if (takenAt != null) {
+            Plan data = storage.planRestore(takenAt);
             plan.include(data);
             if (!data.phrase().isEmpty()) { // so that neither a script nor habit accepts the risk
                 plan.phrase(cluster + "-" + data.phrase());

@@ -62,6 +62,7 @@ class EtcdMemberTest {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final List<LoopbackPeers> agents = new ArrayList<>();
+    private final List<Long> fenced = new ArrayList<>();
     private final NodePaths paths;
     private final EtcdSnapshots snapshots;
     private final ControlPlaneClient controlPlane;
@@ -146,13 +147,13 @@ class EtcdMemberTest {
 
     @Test
     void theSeedKeepsItsDataAndDropsTheOtherMembersOnlyUntilItLeads() throws IOException {
-        recover(KEEP).advance(spec, EtcdState.NO_QUORUM);
+        recover(KEEP).advance(spec, EtcdState.NO_QUORUM, fenced::add);
         member().configure(spec, daemon);
         assertThat(config).contains("force-new-cluster: true", "state: existing");
         assertThat(member().needs(KEEP)).isFalse();
         assertThat(member().isCurrent(7)).isFalse();
 
-        member().advance(spec, EtcdState.LEADER);
+        member().advance(spec, EtcdState.LEADER, fenced::add);
         assertThat(config).contains("force-new-cluster: false");
         assertThat(List.of(6L, 7L, 8L)).filteredOn(member()::isCurrent).containsExactly(7L);
         assertThat(member().needs(new Recovery(TestCluster.ID, 6, SECOND.host(), "", 0)))
@@ -174,8 +175,9 @@ class EtcdMemberTest {
         assertThat(logSetAside).hasContent("original");
         assertThat(config).contains("admitted-members", "state: existing", "force-new-cluster: false");
 
-        member().advance(spec, EtcdState.LEARNER);
+        member().advance(spec, EtcdState.LEARNER, fenced::add);
         assertThat(requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
+        assertThat(member().isCurrent(7)).isTrue();
     }
 
     @Test
@@ -192,6 +194,27 @@ class EtcdMemberTest {
                 .content()
                 .contains(SNAPSHOT, "--bump-revision", "--mark-compacted", "token=" + TestCluster.ID + 7);
         assertThat(logSetAside).hasContent("original");
+        assertFencesBeforeServing();
+    }
+
+    @Test
+    void aSeedThatKeepsItsDataFencesTheReplacedVolumesToo() throws IOException {
+        recover(KEEP);
+
+        assertFencesBeforeServing();
+    }
+
+    private void assertFencesBeforeServing() throws IOException {
+        EtcdMember.Fence failing = epoch -> {
+            throw new IOException("no module");
+        };
+        assertThat(member().advance(spec, EtcdState.LEADER, failing).orElseThrow())
+                .contains("no module");
+        assertThat(member().isCurrent(7)).isFalse();
+
+        assertThat(member().advance(spec, EtcdState.LEADER, fenced::add)).isEmpty();
+        assertThat(member().advance(spec, EtcdState.LEADER, fenced::add)).isEmpty();
+        assertThat(fenced).containsExactly(7L);
         assertThat(member().isCurrent(7)).isTrue();
     }
 
@@ -212,7 +235,7 @@ class EtcdMemberTest {
     void onlyAMemberOfAQuorumServesAnApiServer() throws IOException {
         Set<EtcdState> serving = Set.of(EtcdState.LEADER, EtcdState.FOLLOWER, EtcdState.ALARM);
         for (EtcdState state : EtcdState.values()) {
-            assertThat(member().advance(spec, state).isEmpty())
+            assertThat(member().advance(spec, state, fenced::add).isEmpty())
                     .as("%s", state)
                     .isEqualTo(serving.contains(state))
                     .isEqualTo(state.hasQuorum());

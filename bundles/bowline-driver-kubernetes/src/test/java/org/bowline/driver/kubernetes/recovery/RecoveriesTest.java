@@ -23,7 +23,6 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
-import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.Pairing;
@@ -83,7 +82,13 @@ class RecoveriesTest {
     RecoveriesTest(@TempDir Path data) throws IOException {
         group.follow(cluster.group.invitation(SECOND.host()));
         host = TestHost.linkable("host-b", data);
-        recoveries = new Recoveries(seed, host, group, pairing, audit);
+        recoveries = open("");
+    }
+
+    private Recoveries open(String phrase) throws IOException {
+        Recoveries opened = new Recoveries(seed, host, group, pairing, audit);
+        opened.storages = List.of(TestStorage.requiring(phrase));
+        return opened;
     }
 
     private void becomeVoter() throws IOException {
@@ -112,7 +117,7 @@ class RecoveriesTest {
 
     /** Makes one attempt with a new instance, as after an update of the module. */
     private Run<RecoveryJob> attempt(StepAction<RecoveryJob> steps) throws IOException {
-        recoveries = new Recoveries(seed, host, group, pairing, audit);
+        recoveries = open("");
         try (var runner = new OperationRunner<>(recoveries, steps)) {
             runner.attempt(Recoveries.SUBJECT);
         }
@@ -158,25 +163,21 @@ class RecoveriesTest {
 
         cluster.lost.remove(THIRD);
         assertThat(recoveries.plan(SNAPSHOT).refused().orElseThrow().detail()).contains("host-d");
-        assertRefused("recovery-refused", "plant-unchecked", Approval.ANY);
+        assertRefused("recovery-refused", "plant", Approval.ANY);
     }
 
     @Test
-    void aRestoreNeedsAnOverrideWhileTheDataCannotBeChecked() throws IOException {
-        assertThat(recoveries.plan(SNAPSHOT).warnings().toString()).contains("volumes module is not running");
-        assertThat(recoveries.plan(SNAPSHOT).phrase()).isEqualTo("plant-unchecked");
-        assertThat(recoveries.plan("").phrase()).isEqualTo("plant");
-        assertRefused("not-confirmed", "plant", Approval.ANY);
+    void etcdCannotGoBackWithoutTheVolumesModule() throws IOException {
+        loseQuorum();
+        assertThat(refusal("")).isEmpty();
+        recoveries.storages = List.of();
+
+        assertThat(refusal("")).contains("recovery-refused");
+        assertRefused("recovery-refused", "plant", Approval.ANY);
     }
 
     @Test
     void aRestoreDescribesTheDataThatIsNewerThanItsSnapshot() throws IOException {
-        recoveries.storages = List.of(TestServices.proxy(
-                ClusterStorage.class,
-                (self, method, arguments) -> method.getName().equals("driver")
-                        ? "kubernetes"
-                        : Plan.titled("").warning("newer than " + arguments[0]).build()));
-
         assertThat(recoveries.plan(SNAPSHOT).warnings()).contains("newer than " + Instant.EPOCH);
         assertThat(recoveries.plan(SNAPSHOT).phrase()).isEqualTo("plant");
     }
@@ -186,7 +187,7 @@ class RecoveriesTest {
         Approval withoutTakeover = Approval.of(recoveries.plan(SNAPSHOT));
         assertRefused("not-confirmed", "yes", withoutTakeover);
         loseQuorum();
-        assertRefused("plan-changed", "plant-unchecked", withoutTakeover);
+        assertRefused("plan-changed", "plant", withoutTakeover);
 
         assertThat(recoveries.all()).isEmpty();
         assertThat(audit.events()).hasSize(2);
@@ -222,7 +223,7 @@ class RecoveriesTest {
             recoveries.close();
         }
 
-        assertRefused("plan-changed", "plant-unchecked", approval);
+        assertRefused("plan-changed", "plant", approval);
         assertThat(requests.latest(TestCluster.ID).map(Recovery::snapshot)).contains(SNAPSHOT);
         assertThat(group.view().origin()).as("takeover").isEmpty();
     }
@@ -346,7 +347,7 @@ class RecoveriesTest {
         assertThat(recoveries.plan("").warnings()).asString().contains("had not reached host-b");
 
         cluster.id = "c2";
-        assertRefused("plan-changed", "plant-unchecked", Approval.of(restore));
+        assertRefused("plan-changed", "plant", Approval.of(restore));
     }
 
     @Test
@@ -381,16 +382,8 @@ class RecoveriesTest {
 
     @Test
     void theClustersNameDoesNotConfirmARiskToTheData() throws IOException {
-        recoveries.storages = List.of(TestServices.proxy(
-                ClusterStorage.class,
-                (self, method, arguments) -> method.getName().equals("driver")
-                        ? "kubernetes"
-                        : Plan.titled("")
-                                .phrase("at-risk")
-                                .warning(method.getName())
-                                .build()));
+        recoveries = open("at-risk");
 
-        assertThat(recoveries.plan("").warnings()).contains("planRecovery");
         assertThat(recoveries.plan("").phrase()).isEqualTo("plant");
         assertRefused("not-confirmed", "plant", Approval.ANY);
         recoveries.recover(SNAPSHOT, "plant-at-risk", Approval.ANY, Actor.SYSTEM);
