@@ -88,10 +88,11 @@ final class PlanBuilder {
     private void addVolumes(List<Volume> volumes, String effect) {
         for (Volume volume :
                 volumes.stream().sorted(Comparator.comparing(Volume::id)).toList()) {
-            findings.change(
-                    volume.claimName(),
-                    effect,
-                    volume.bytes().map(CommandOutput::size).orElse("unknown size") + " on " + volume.hostName());
+            String note = volume.bytes().map(CommandOutput::size).orElse("unknown size") + " on " + volume.hostName();
+            boolean ambiguous = volumes.stream()
+                    .anyMatch(
+                            other -> !other.equals(volume) && other.claimName().equals(volume.claimName()));
+            findings.change(volume.claimName(), effect, ambiguous ? note + ", " + volume.id() : note);
             basedOn(volume.id());
         }
     }

@@ -200,6 +200,19 @@ class PlanTest {
     }
 
     @Test
+    void severalVolumesOfOneClaimAreListedWithTheirIds() {
+        builder.eraseVolumes(
+                List.of(volume("pvc-a", "rows"), volume("pvc-b", "rows"), volume("pvc-c", "logs")), List.of("rows"));
+
+        assertThat(builder.buildUninstall().changes())
+                .filteredOn(change -> change.section().equals("Volumes"))
+                .satisfiesExactly(
+                        change -> assertThat(change.note()).endsWith("pvc-a"),
+                        change -> assertThat(change.note()).endsWith("pvc-b"),
+                        change -> assertThat(change.note()).doesNotContain("pvc-c"));
+    }
+
+    @Test
     void anObjectThatBecomesAHookIsDeletedAndANewWorkloadIsNotRestarted() {
         String hook = "{kind: Deployment, metadata: {name: web, annotations: {helm.sh/hook: pre-upgrade}}}";
         Plan plan = plan(builder, DATABASE.formatted("db"), DATABASE.formatted("added"), hook);
