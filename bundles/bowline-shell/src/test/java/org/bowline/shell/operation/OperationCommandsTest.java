@@ -5,11 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.Refusal;
 import org.bowline.api.operation.Operation.Status;
+import org.bowline.api.plan.Plan;
 import org.bowline.shell.server.TestShell;
 import org.bowline.shell.server.TestShell.Ran;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.OperationCommand;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.FakeOperations;
@@ -122,6 +129,29 @@ class OperationCommandsTest {
         Ran ended = run("op:cancel c -y");
         assertThat(ended.code()).isEqualTo(4);
         assertThat(ended.error()).contains("finished");
+    }
+
+    @Service
+    @Command(scope = "test", name = "start")
+    public static final class StartCommand extends OperationCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            Plan plan = Plan.titled("Work").build();
+            return confirmAndRun(out, plan, "Start?", approval -> follow(out, "work-7", Refusal.NOT_FOUND));
+        }
+    }
+
+    @Test
+    void aCommandThatDoesNotWaitNamesItsOperationInEveryFormat() {
+        shell.install(List.of(StartCommand.class));
+
+        Ran text = run("test:start -y --no-wait");
+        assertThat(text.out()).contains("work-7");
+        assertThat(text.error()).isEmpty();
+
+        Ran json = run("test:start -y --no-wait -o json");
+        assertThat(json.out()).startsWith("{").endsWith("}\n");
+        assertThat(json.error()).contains("work-7");
     }
 
     @Test

@@ -17,7 +17,11 @@ public abstract class OperationCommand extends ConfirmedCommand {
     protected final String follow(CommandOutput out, String id, RefusalType failed)
             throws RefusedException, InterruptedException {
         if (noWait) {
-            return "Started the operation " + id + ".";
+            String started = "Started the operation " + id + ".";
+            if (!isHumanReadable()) { // the result message is not printed, but op:watch needs the id
+                out.progress("%s", started);
+            }
+            return started;
         }
         return awaitOperation(out, id, failed).title() + ": completed.";
     }
