@@ -196,8 +196,22 @@ class KubernetesIT extends KubernetesScenario {
         assertThat(dryRun("POST", "/cluster/rollback", Map.of())).contains("upgrade-refused");
     }
 
+    /** The chains are left as if kube-proxy had seen the Service lose its endpoints just before it stopped. */
     @Test
     @Order(9)
+    void aRestartedProxyRoutesToEndpointsThatHaveReturned() throws IOException {
+        String chains = "nft list chains ip | grep -o '[a-z]*-[A-Z0-9]*-default/kubernetes/[^ ]*' | ";
+        assertThat(site.on(worker, chains + "cat")).contains("service-", "endpoint-");
+
+        site.on(worker, chains + "xargs -n1 nft flush chain ip kube-proxy && pkill -KILL -x kube-proxy");
+
+        eventually(() -> assertThat(site.on(worker, chains + "xargs -n1 nft list chain ip kube-proxy || true"))
+                .contains("dnat to"));
+        awaitHealthy(NODES);
+    }
+
+    @Test
+    @Order(10)
     void theStatusNamesALostWorkerAndItsWorkload() throws IOException {
         eventually(() -> assertThat(listedVolume().path("bytes").asLong()).isGreaterThan(3 << 20));
         kubeletConfig = save("kubelet.conf", site.on(worker, "cat " + CONFIG + "kubelet.conf"));
@@ -223,7 +237,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void aRemovedWorkerLosesItsAccessButKeepsItsData() throws IOException {
         String node = "/cluster/nodes/" + workerId;
         assertThat(rest().delete(node + "?dryRun=true").toString()).contains(CLAIM, "3.1 MiB");
@@ -246,7 +260,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void deletingTheClusterLeavesOnlyTheVolume() throws IOException {
         submit("DELETE", "/cluster", Map.of());
 
@@ -262,7 +276,7 @@ class KubernetesIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void aVolumeIsErasedOnlyWithTheRightConfirmation() throws IOException {
         String path = "/volumes/default/volumes/" + volume;
         assertThat(rest().send("DELETE", path, BodyPublishers.ofString("{\"confirm\": \"yes\"}"))

@@ -232,5 +232,10 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
             eventually(() -> assertThat(configMaps(server)).contains("original").doesNotContain("after-snapshot"));
         }
         awaitWorking();
+
+        // The revisions now repeat, so no watch notices that etcd has gone back.
+        recover(Map.of("snapshot", snapshot, "confirm", "edge"));
+
+        awaitWorking();
     }
 }

@@ -38,6 +38,17 @@ final class Daemon {
     /** Sets what a daemon must not inherit from the agent. */
     private static final String WRAPPER = "umask 022; echo \"$0\" >/proc/self/oom_score_adj; exec \"$@\"";
 
+    /**
+     * kube-proxy empties the chain of a removed endpoint, and deletes it only at a later sync. Since Kubernetes pull
+     * request 130119, a new process assumes that an existing chain has its rules, so an endpoint that has returned
+     * would never get traffic. This is part of the command, so that it also runs after a crash.
+     */
+    private static final String DELETE_EMPTY_CHAINS = """
+            nft list table ip kube-proxy 2>/dev/null |
+                sed -n '/chain endpoint-/{N;s/^\\s*chain \\(\\S*\\) {\\n\\s*}$/delete chain ip kube-proxy \\1/p}' |
+                nft -f -
+            """;
+
     private final String name;
     private final Path folder;
     private final ProcessSupervisor supervisor;
@@ -70,7 +81,7 @@ final class Daemon {
         List<String> words = new ArrayList<>(List.of(
                 "/bin/sh",
                 "-c",
-                WRAPPER,
+                name.equals("kube-proxy") ? DELETE_EMPTY_CHAINS + WRAPPER : WRAPPER,
                 Objects.requireNonNull(values.get("oomScore")).toString(),
                 programs.directory().resolve(name).toString()));
         Templates.render(name + ".args", values)

@@ -295,6 +295,7 @@ public final class LocalNode {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);
             publish(spec, activity);
+            daemon("kube-proxy").stop(); // it may have cached the old API's objects under the same revisions
             stopContainers();
             throw new NotReadyException(activity);
         }
