@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.bowline.api.cluster.StoredObjects;
 import org.bowline.volumes.control.PersistentVolumes.Origin;
 import org.bowline.volumes.state.ClaimRecord;
@@ -46,6 +48,7 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
     private static final String ENDPOINTS_TARGET_UIDS = "2.2.1.2.4";
 
     void apply() throws IOException {
+        Map<String, Set<String>> blocked = new TreeMap<>(); // the claims' names by namespace
         for (String key : objects.keys("/registry/persistentvolumes/")) {
             Protobuf volume = read(key);
             Optional<Origin> origin = PersistentVolumes.origin(new PersistentVolumeBuilder()
@@ -55,12 +58,23 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
                     .endMetadata()
                     .build());
             if (origin.isPresent() && isReplaced(origin.get())) {
-                fence(origin.get().source(), volume.string(VOLUME_CLAIM_UID));
+                Source source = origin.get().source();
+                if (blockClaim(source, volume.string(VOLUME_CLAIM_UID))) {
+                    blocked.computeIfAbsent(source.namespace(), namespace -> new HashSet<>())
+                            .add(source.claimName());
+                }
             }
+        }
+        for (Map.Entry<String, Set<String>> namespace : blocked.entrySet()) {
+            Set<String> remainingPods = deletePods(namespace.getKey(), namespace.getValue());
+            deleteEndpoints(namespace.getKey(), remainingPods);
         }
     }
 
-    /** An erased volume without a successor is left alone, because its claim would start empty. */
+    /**
+     * An erased volume without a successor takes no writes, so its claim is left alone. Its predecessors still could,
+     * so they are fenced although their claim then starts empty.
+     */
     private boolean isReplaced(Origin origin) {
         ClaimRecord record = records.get(origin.source().claim()).orElse(null);
         return switching.contains(origin.source())
@@ -69,22 +83,23 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
                         && !record.current().id().equals(origin.source().volume()));
     }
 
-    private void fence(Source volume, String reservedFor) throws IOException {
+    /** Returns false if no claim uses the volume. */
+    private boolean blockClaim(Source volume, String reservedFor) throws IOException {
         String key = "/registry/persistentvolumeclaims/" + volume.claim();
         Protobuf claim = read(key);
         String named = claim.string(CLAIM_VOLUME_NAME);
         boolean aboutToBind = named.isEmpty() && claim.strings(UID).contains(reservedFor);
-        if (named.equals(volume.volume()) || aboutToBind) {
-            if (claim.messages(DELETION_TIME).isEmpty()) {
-                objects.put(key, blocked(claim).encode());
-            }
-            Set<String> remainingPods = deletePods(volume);
-            deleteEndpoints(volume.namespace(), remainingPods);
-            LOG.info(
-                    "Blocked the claim {}, which the recovered etcd binds to the replaced volume {}",
-                    volume.claim(),
-                    volume.volume());
+        if (!named.equals(volume.volume()) && !aboutToBind) {
+            return false;
         }
+        if (claim.messages(DELETION_TIME).isEmpty()) {
+            objects.put(key, blocked(claim).encode());
+        }
+        LOG.info(
+                "Blocked the claim {}, which the recovered etcd binds to the replaced volume {}",
+                volume.claim(),
+                volume.volume());
+        return true;
     }
 
     private static Protobuf blocked(Protobuf claim) throws IOException {
@@ -98,11 +113,11 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
     }
 
     /** Returns the uids of the namespace's other pods. */
-    private Set<String> deletePods(Source volume) throws IOException {
+    private Set<String> deletePods(String namespace, Set<String> claims) throws IOException {
         Set<String> remaining = new HashSet<>();
-        for (String key : objects.keys("/registry/pods/" + volume.namespace() + "/")) {
+        for (String key : objects.keys("/registry/pods/" + namespace + "/")) {
             Protobuf pod = read(key);
-            if (pod.strings(POD_CLAIM_NAMES).contains(volume.claimName())
+            if (pod.strings(POD_CLAIM_NAMES).stream().anyMatch(claims::contains)
                     && !pod.string(POD_NODE_NAME).isEmpty()) {
                 objects.delete(key);
             } else {
