@@ -234,11 +234,9 @@ public final class KubernetesDriver implements RoleDriver {
     }
 
     private void fence(long epoch, StoredObjects objects) throws IOException {
-        long known = cluster()
-                .flatMap(now -> recoveries.latest(now.id()))
-                .map(Recovery::epoch)
-                .orElse(0L);
-        if (known < epoch) { // the records of the volumes would be out of date too
+        boolean loaded =
+                cluster().filter(now -> recoveries.hasReached(now.id(), epoch)).isPresent();
+        if (!loaded) { // the records of the volumes would be out of date too
             throw new NotReadyException("The agent is still loading the group's state");
         }
         storages.stream()

@@ -178,7 +178,10 @@ final class EtcdMember {
             try {
                 fence.apply(state.epoch());
             } catch (IOException e) {
-                return Optional.of("the replaced volumes are not fenced yet. " + e.getMessage());
+                String cause = now == EtcdState.ALARM
+                        ? "An etcd alarm blocks all writes. Restore an earlier snapshot with kubernetes:recover --snapshot. "
+                        : "";
+                return Optional.of("the replaced volumes are not fenced yet. " + cause + e.getMessage());
             }
             save(new State(state.epoch(), state.forceNewCluster(), false));
         }

@@ -51,4 +51,9 @@ public final class RecoveryRequests {
         Recovery recovery = new Recovery(cluster, last + 1, view.self(), snapshot, restoreEpoch);
         group.commit(new Commit(List.of(slice.put(KEY, recovery)), List.of(unchanged), actor));
     }
+
+    /** Returns whether this host's state includes a recovery, or a later takeover that may have forgotten it. */
+    public boolean hasReached(String cluster, long epoch) {
+        return epoch(cluster) >= epoch || group.view().generation() > epoch / EPOCHS_PER_GENERATION;
+    }
 }
