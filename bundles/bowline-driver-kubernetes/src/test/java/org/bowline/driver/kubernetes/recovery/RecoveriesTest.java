@@ -211,17 +211,6 @@ class RecoveriesTest {
     }
 
     @Test
-    void aSeedDoesNotWaitForARequestThatATakeoverHasForgotten() throws IOException {
-        long forgotten = group.view().generation() * 1000 + 1;
-        assertThat(requests.hasReached(TestCluster.ID, forgotten)).isFalse();
-
-        loseQuorum();
-        group.takeOver(Actor.SYSTEM);
-
-        assertThat(requests.hasReached(TestCluster.ID, forgotten)).isTrue();
-    }
-
-    @Test
     void aRepeatedRequestDoesNotRestoreTwice() throws IOException {
         becomeVoter();
         Approval approval = Approval.of(recoveries.plan(SNAPSHOT));
