@@ -44,6 +44,7 @@ final class DiskGuard {
     interface Machine {
         List<String> volumes() throws IOException;
 
+        /** May return the state at the last call of {@link #volumes}. */
         boolean isOpen(String id);
 
         Disk disk() throws IOException;

@@ -3,7 +3,9 @@ package org.bowline.volumes.node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.json.Json;
 import org.bowline.base.thread.ReconcileLoop;
@@ -31,6 +33,10 @@ import org.osgi.service.component.annotations.Reference;
 public final class GuardedDisk implements DiskGuard.Machine {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final Duration RELIST = Duration.ofSeconds(10); // for changes that the agent has not made
+
+    /** Saves a system call for each volume in each poll. */
+    private record Listing(long changes, long nanoTime, List<String> ids, Set<String> open) {}
 
     private final LocalVolumes local;
     private final ClaimRecords records;
@@ -39,6 +45,7 @@ public final class GuardedDisk implements DiskGuard.Machine {
     private final DiskGuard guard;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-volumes-guard", this::round);
     private @Nullable DiskReport published; // confined to the loop
+    private volatile Listing listing = new Listing(-1, 0, List.of(), Set.of());
 
     @Activate
     public GuardedDisk(@Reference LocalVolumes local, @Reference ClaimRecords records, @Reference Presence presence) {
@@ -68,12 +75,19 @@ public final class GuardedDisk implements DiskGuard.Machine {
 
     @Override
     public List<String> volumes() throws IOException {
-        return local.ids();
+        long changes = local.changes();
+        long now = System.nanoTime();
+        if (changes != listing.changes() || now - listing.nanoTime() > RELIST.toNanos()) {
+            List<String> ids = local.ids();
+            Set<String> open = ids.stream().filter(local::isOpen).collect(Collectors.toSet());
+            listing = new Listing(changes, now, ids, open);
+        }
+        return listing.ids();
     }
 
     @Override
     public boolean isOpen(String id) {
-        return local.isOpen(id);
+        return listing.open().contains(id);
     }
 
     @Override

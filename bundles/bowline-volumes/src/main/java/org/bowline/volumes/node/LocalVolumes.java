@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.AtomicFiles;
@@ -73,6 +74,7 @@ public final class LocalVolumes {
     }
 
     private final Path root;
+    private final AtomicLong changes = new AtomicLong();
 
     @Activate
     public LocalVolumes() {
@@ -163,6 +165,11 @@ public final class LocalVolumes {
         }
     }
 
+    /** Returns a number that increases after a volume has been opened, fenced or erased. Does not block. */
+    long changes() {
+        return changes.get();
+    }
+
     boolean isOpen(String id) {
         return Files.isSymbolicLink(link(id));
     }
@@ -172,6 +179,7 @@ public final class LocalVolumes {
         write(directory(id), description);
         if (!isOpen(id)) {
             Files.createSymbolicLink(link(id), Path.of(DATA));
+            changes.incrementAndGet();
             AtomicFiles.force(directory(id));
         }
     }
@@ -179,6 +187,7 @@ public final class LocalVolumes {
     /** Prevents new mounts. The link goes first, because that also works on a full disk. */
     synchronized void fence(String id, Description description) throws IOException {
         Files.deleteIfExists(link(id));
+        changes.incrementAndGet();
         write(directory(id), description);
     }
 
@@ -222,6 +231,7 @@ public final class LocalVolumes {
         }
         synchronized (this) {
             AtomicFiles.deleteTree(directory(id)); // the description goes after the files
+            changes.incrementAndGet();
         }
         return true;
     }

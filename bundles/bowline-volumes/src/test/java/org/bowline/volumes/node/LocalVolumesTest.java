@@ -51,6 +51,16 @@ class LocalVolumesTest {
     }
 
     @Test
+    void openingFencingAndErasingCountAsChanges() throws IOException {
+        volumes.open(ID, USED);
+        assertThat(volumes.changes()).isEqualTo(1);
+        volumes.fence(ID, USED);
+        assertThat(volumes.changes()).isEqualTo(2);
+        volumes.erase(ID, Set.of(Stage.USED), Duration.ofMinutes(1));
+        assertThat(volumes.changes()).isEqualTo(3);
+    }
+
+    @Test
     void anyPodCanWriteButOtherUsersOfTheHostCannot() throws IOException {
         assertThat(permissions(volumes.data(ID))).isEqualTo("rwxrwxrwx");
         assertThat(permissions(volumes.root())).isEqualTo("rwx------");
