@@ -196,17 +196,22 @@ class KubernetesIT extends KubernetesScenario {
         assertThat(dryRun("POST", "/cluster/rollback", Map.of())).contains("upgrade-refused");
     }
 
-    /** The chains are left as if kube-proxy had seen the Service lose its endpoints just before it stopped. */
+    /**
+     * The chains are left as if kube-proxy had seen the Service lose its endpoints just before it stopped. The second
+     * time, the Service still uses the empty chains.
+     */
     @Test
     @Order(9)
     void aRestartedProxyRoutesToEndpointsThatHaveReturned() throws IOException {
         String chains = "nft list chains ip | grep -o '[a-z]*-[A-Z0-9]*-default/kubernetes/[^ ]*' | ";
         assertThat(site.on(worker, chains + "cat")).contains("service-", "endpoint-");
 
-        site.on(worker, chains + "xargs -n1 nft flush chain ip kube-proxy && pkill -KILL -x kube-proxy");
+        for (String emptied : List.of(chains, chains + "grep endpoint- | ")) {
+            site.on(worker, emptied + "xargs -n1 nft flush chain ip kube-proxy && pkill -KILL -x kube-proxy");
 
-        eventually(() -> assertThat(site.on(worker, chains + "xargs -n1 nft list chain ip kube-proxy || true"))
-                .contains("dnat to"));
+            eventually(() -> assertThat(site.on(worker, chains + "xargs -n1 nft list chain ip kube-proxy || true"))
+                    .contains("dnat to"));
+        }
         awaitHealthy(NODES);
     }
 

@@ -42,11 +42,14 @@ final class Daemon {
      * kube-proxy empties the chain of a removed endpoint, and deletes it only at a later sync. Since Kubernetes pull
      * request 130119, a new process assumes that an existing chain has its rules, so an endpoint that has returned
      * would never get traffic. This is part of the command, so that it also runs after a crash.
+     *
+     * <p>An empty chain that a Service already uses cannot be deleted. Only then are all rules dropped, because
+     * Services accept no new connections until kube-proxy has reached the API.
      */
     private static final String DELETE_EMPTY_CHAINS = """
             nft list table ip kube-proxy 2>/dev/null |
                 sed -n '/chain endpoint-/{N;s/^\\s*chain \\(\\S*\\) {\\n\\s*}$/delete chain ip kube-proxy \\1/p}' |
-                nft -f -
+                nft -f - || nft delete table ip kube-proxy
             """;
 
     private final String name;
