@@ -3,9 +3,11 @@ package org.bowline.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;
@@ -121,6 +123,33 @@ class ControllersApiIT extends ModuleFixture {
                 .isEmpty();
         refusal(Refusal.NOT_FOUND, () -> PodLogs.Source.find(status, "db-0", "other", false));
         refusal(Refusal.NOT_FOUND, () -> monitor.find("other"));
+    }
+
+    @Test
+    void anOutageOfClusterDnsIsReportedButDoesNotFailAnUpgrade() throws IOException {
+        installWithOnePod();
+        api.resource(Fixtures.object(Binding.class, "{metadata: {name: db-0}, target: {name: a}}"))
+                .inNamespace(shop.namespace())
+                .create();
+        ApplicationReports reports = new ApplicationReports(monitor, logs);
+        Service dns = Fixtures.object(
+                Service.class, "{metadata: {name: kube-dns, namespace: kube-system}, spec: {ports: [{port: 53}]}}");
+
+        api.resource(dns).create();
+        try {
+            awaitHealth(Health.DEGRADED);
+            assertThat(reports.problems())
+                    .allMatch(problem -> problem.reason().detail().contains("DNS"))
+                    .extracting(SiteCheck.Finding::subject, SiteCheck.Finding::outage)
+                    .containsExactly(tuple("cluster/dns", true), tuple("application/shop", false));
+
+            start(upgrade("replicas: 1"));
+            assertThat(awaitEnd()).isEmpty();
+        } finally {
+            api.resource(dns).delete();
+        }
+
+        eventually(() -> assertThat(reports.problems()).isEmpty());
     }
 
     @Test

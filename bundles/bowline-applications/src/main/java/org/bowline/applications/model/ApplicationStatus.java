@@ -103,7 +103,7 @@ public record ApplicationStatus(
     public enum Health {
         @JsonProperty("healthy")
         HEALTHY,
-        /** Every workload has a ready pod, but some pods are not ready. */
+        /** Every workload has a ready pod, but some pods are not ready or have no cluster DNS. */
         @JsonProperty("degraded")
         DEGRADED,
         /** At least one workload has no ready pod. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
@@ -34,10 +35,11 @@ public final class ApplicationReports implements SiteCheck, MetricSource, Suppor
 
     @Override
     public List<Finding> problems() {
-        return monitor.latest().stream()
+        Stream<Finding> ofApplications = monitor.latest().stream()
                 .filter(one ->
                         Set.of(Health.DOWN, Health.UNKNOWN, Health.DEGRADED).contains(one.health()))
-                .map(ApplicationReports::problem)
+                .map(ApplicationReports::problem);
+        return Stream.concat(monitor.dnsProblem().stream(), ofApplications)
                 .sorted(Comparator.comparing(Finding::outage).reversed())
                 .toList();
     }

@@ -57,7 +57,8 @@ record StatusBuilder(
                 assessments.stream().map(Assessment::workload).toList();
         Stream<Cause> ofWorkloads = assessments.stream().flatMap(one -> one.causes().stream());
         Stream<Cause> ofServices = services.stream().flatMap(one -> one.problem().stream());
-        Stream<Cause> ofCluster = Stream.concat(ofWorkloads, ofServices);
+        Stream<Cause> ofDns = new DnsOutage(cluster.objects(), cluster.nodes()).cause(pods).stream();
+        Stream<Cause> ofCluster = Stream.concat(ofWorkloads, Stream.concat(ofServices, ofDns));
         List<Reason> problems =
                 problems(Stream.concat(ofData.stream(), ofCluster).toList());
         return new ApplicationStatus(

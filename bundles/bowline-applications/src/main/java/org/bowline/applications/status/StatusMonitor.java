@@ -25,6 +25,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.ObjectIndex;
+import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -156,6 +157,16 @@ public final class StatusMonitor implements AutoCloseable {
                 .orElseThrow(() -> new RefusedException(
                         Refusal.NOT_FOUND,
                         "No application is named " + DisplayName.sanitise(id, 120) + "; see app:list"));
+    }
+
+    /** Returns the problem of cluster DNS. A stale cache counts too, because it is no evidence of a recovery. */
+    Optional<Finding> dnsProblem() {
+        try {
+            return new DnsOutage(kubernetes.state(), kubernetes.nodes()).finding();
+        } catch (IOException e) { // the applications are reported as unknown
+            LOG.trace("This host cannot check cluster DNS: {}", e.toString());
+            return Optional.empty();
+        }
     }
 
     private synchronized List<ApplicationStatus> derive(String clusterId, ClusterState state) throws IOException {

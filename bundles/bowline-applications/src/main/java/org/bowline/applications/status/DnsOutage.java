@@ -1,0 +1,85 @@
+package org.bowline.applications.status;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.Reason;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.SiteCheck.Finding;
+
+/**
+ * Finds the nodes without cluster DNS. A pod uses only the CoreDNS pod on its own node, so the other nodes cannot make
+ * up for it. Lost hosts are left out, because they are reported as such. All methods are pure functions.
+ */
+record DnsOutage(ClusterState objects, List<Node> nodes) {
+    private static final String NAMESPACE = "kube-system";
+    private static final int MAX_NAMES = 3;
+
+    /** Returns the site's problem. A node without pods, such as one that is joining, causes no outage. */
+    Optional<Finding> finding() {
+        List<Node> affected = withoutDns();
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean everywhere = nodes.stream().allMatch(node -> node.lost() || affected.contains(node));
+        boolean outage = everywhere || !hosting(objects.pods().all(), affected).isEmpty();
+        return Optional.of(new Finding("cluster/dns", reason(affected), "/cluster", outage));
+    }
+
+    /** Returns the problem of the application that has these pods. */
+    Optional<Cause> cause(List<PodState> pods) {
+        List<Node> affected = hosting(pods.stream().map(PodState::pod).toList(), withoutDns());
+        if (affected.isEmpty()) {
+            return Optional.empty();
+        }
+        Reason reason = reason(affected);
+        return Optional.of(new Cause(Cause.Rank.DNS, reason.detail(), reason.fix()));
+    }
+
+    private List<Node> withoutDns() {
+        boolean installed = objects.services().get(NAMESPACE, "kube-dns").isPresent()
+                || objects.daemonSets().get(NAMESPACE, "coredns").isPresent();
+        if (!installed) {
+            return List.of();
+        }
+        Set<String> served = objects.pods().in(NAMESPACE).stream()
+                .filter(pod ->
+                        isDns(pod) && isActive(pod) && PodDiagnosis.of(pod).isReady())
+                .map(pod -> pod.getSpec().getNodeName())
+                .collect(Collectors.toSet());
+        return nodes.stream()
+                .filter(node -> !node.lost() && !served.contains(node.name()))
+                .toList();
+    }
+
+    private static List<Node> hosting(Collection<Pod> pods, List<Node> candidates) {
+        Set<String> used = pods.stream()
+                .filter(pod -> isActive(pod) && !isDns(pod))
+                .map(pod -> pod.getSpec().getNodeName())
+                .collect(Collectors.toSet());
+        return candidates.stream().filter(node -> used.contains(node.name())).toList();
+    }
+
+    private static boolean isDns(Pod pod) {
+        return "kube-dns".equals(pod.getMetadata().getLabels().get("k8s-app"));
+    }
+
+    private static boolean isActive(Pod pod) {
+        String phase = PodDiagnosis.of(pod).status().getPhase();
+        return !pod.isMarkedForDeletion() && !"Succeeded".equals(phase) && !"Failed".equals(phase);
+    }
+
+    private static Reason reason(List<Node> affected) {
+        String hosts = affected.size() > MAX_NAMES
+                ? affected.size() + " hosts"
+                : affected.stream().map(Node::hostName).collect(Collectors.joining(", "));
+        return new Reason(
+                "Cluster DNS is down on " + hosts + ": CoreDNS is not ready, so pods there cannot resolve names",
+                "If it does not recover, check the Cluster page or kubernetes:status, and read the log:"
+                        + " bowline kubectl logs -n kube-system -l k8s-app=kube-dns");
+    }
+}
