@@ -77,6 +77,7 @@
     <version.fabric8>7.9.0</version.fabric8>
     <version.jagged>1.0.0</version.jagged>
     <version.jna>5.19.1</version.jna>
+    <version.protobuf>4.33.6</version.protobuf>
     <version.zstd>1.5.7-28</version.zstd>
     <!-- What bowline pack kubernetes downloads by default. containerd and etcd stay on the newest release lines that
       Debian packages, because the tests run Debian's builds. -->
@@ -314,6 +315,11 @@
         <groupId>org.apache.sshd</groupId>
         <artifactId>sshd-osgi</artifactId>
         <version>${version.sshd.build}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${version.protobuf}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

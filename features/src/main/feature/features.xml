@@ -187,6 +187,7 @@
   <feature name="bowline-volumes" version="${project.version}" description="Provisions and protects volumes">
     <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
     <bundle dependency="true">mvn:com.github.luben/zstd-jni/${version.zstd}</bundle>
+    <bundle dependency="true">mvn:com.google.protobuf/protobuf-java/${version.protobuf}</bundle>
     <bundle dependency="true">mvn:net.java.dev.jna/jna/${version.jna}</bundle>
     <bundle>mvn:org.bowline/bowline-volumes/${project.version}</bundle>
   </feature>

@@ -86,6 +86,8 @@ class ArchitectureTest {
             "group",
             "org.apache.felix.hc",
             "monitoring",
+            "com.google.protobuf",
+            "volumes",
             "com.sun.jna",
             "volumes",
             "com.github.luben.zstd",

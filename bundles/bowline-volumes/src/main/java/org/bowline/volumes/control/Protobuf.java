@@ -1,11 +1,11 @@
 package org.bowline.volumes.control;
 
-import java.io.ByteArrayOutputStream;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnknownFieldSet.Field;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,61 +15,43 @@ import java.util.Map;
  * all values of repeated fields. Immutable.
  */
 final class Protobuf {
-    static final Protobuf EMPTY = new Protobuf(new byte[0]);
+    static final Protobuf EMPTY = new Protobuf(ByteString.EMPTY);
 
-    private static final byte[] MAGIC = {'k', '8', 's', 0};
-    private static final int VARINT = 0;
-    private static final int DELIMITED = 2;
+    private static final ByteString MAGIC = ByteString.copyFromUtf8("k8s\0");
 
-    private final byte[] bytes;
+    private final ByteString bytes;
 
-    private Protobuf(byte[] bytes) {
+    private Protobuf(ByteString bytes) {
         this.bytes = bytes;
     }
 
     /** Returns the envelope of a stored object. Its field 1 is the type, and 2 is the object. */
     static Protobuf decode(byte[] stored) throws IOException {
-        if (!Arrays.equals(Arrays.copyOf(stored, MAGIC.length), MAGIC) || stored.length < MAGIC.length) {
+        ByteString value = ByteString.copyFrom(stored);
+        if (!value.startsWith(MAGIC)) {
             throw new IOException("An object in etcd is not stored as protobuf");
         }
-        return new Protobuf(Arrays.copyOfRange(stored, MAGIC.length, stored.length));
+        return new Protobuf(value.substring(MAGIC.size()));
     }
 
     /** The reverse of {@link #decode}. */
     byte[] encode() {
-        return ByteBuffer.allocate(MAGIC.length + bytes.length)
-                .put(MAGIC)
-                .put(bytes)
-                .array();
+        return MAGIC.concat(bytes).toByteArray();
     }
 
     List<Protobuf> messages(String path) throws IOException {
         String[] steps = path.split("\\.", 2);
-        int wanted = Integer.parseInt(steps[0]);
+        Field field = parse().getField(Integer.parseInt(steps[0]));
         List<Protobuf> found = new ArrayList<>();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        while (in.hasRemaining()) {
-            long tag = readVarint(in);
-            long length = readVarint(in);
-            if ((tag & 7) == VARINT) {
-                continue;
-            }
-            if ((tag & 7) != DELIMITED || length < 0 || length > in.remaining()) {
-                throw malformed();
-            }
-            Protobuf value = new Protobuf(new byte[(int) length]);
-            in.get(value.bytes);
-            if ((tag >>> 3) == wanted) {
-                found.addAll(steps.length == 1 ? List.of(value) : value.messages(steps[1]));
-            }
+        for (ByteString encoded : field.getLengthDelimitedList()) {
+            Protobuf value = new Protobuf(encoded);
+            found.addAll(steps.length == 1 ? List.of(value) : value.messages(steps[1]));
         }
         return found;
     }
 
     List<String> strings(String path) throws IOException {
-        return messages(path).stream()
-                .map(value -> new String(value.bytes, StandardCharsets.UTF_8))
-                .toList();
+        return messages(path).stream().map(value -> value.bytes.toStringUtf8()).toList();
     }
 
     /** Returns an empty string if the field is not set. */
@@ -88,48 +70,28 @@ final class Protobuf {
 
     /** Appends a field. If it exists and is not repeated, readers merge the two messages. */
     Protobuf with(int field, Protobuf value) {
-        return append((field << 3) | DELIMITED, value.bytes.length, value);
+        return append(field, Field.newBuilder().addLengthDelimited(value.bytes).build());
     }
 
     Protobuf with(int field, String value) {
-        return with(field, new Protobuf(value.getBytes(StandardCharsets.UTF_8)));
+        return with(field, new Protobuf(ByteString.copyFromUtf8(value)));
     }
 
     Protobuf with(int field, long value) {
-        return append((field << 3) | VARINT, value, EMPTY);
+        return append(field, Field.newBuilder().addVarint(value).build());
     }
 
-    private Protobuf append(int tag, long number, Protobuf payload) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(bytes);
-        writeVarint(out, tag);
-        writeVarint(out, number);
-        out.writeBytes(payload.bytes);
-        return new Protobuf(out.toByteArray());
+    private Protobuf append(int field, Field value) {
+        UnknownFieldSet added =
+                UnknownFieldSet.newBuilder().addField(field, value).build();
+        return new Protobuf(bytes.concat(added.toByteString()));
     }
 
-    private static void writeVarint(ByteArrayOutputStream out, long value) {
-        long rest = value;
-        while ((rest >>> 7) != 0) {
-            out.write(((int) rest) | 0x80);
-            rest >>>= 7;
+    private UnknownFieldSet parse() throws IOException {
+        try {
+            return UnknownFieldSet.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("An object in etcd is malformed", e);
         }
-        out.write((int) rest);
-    }
-
-    private static long readVarint(ByteBuffer in) throws IOException {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE && in.hasRemaining(); shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw malformed();
-    }
-
-    private static IOException malformed() {
-        return new IOException("An object in etcd is malformed");
     }
 }
