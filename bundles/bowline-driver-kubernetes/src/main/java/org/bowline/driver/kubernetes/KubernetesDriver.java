@@ -23,7 +23,6 @@ import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
-import org.bowline.api.cluster.StoredObjects;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
@@ -233,17 +232,22 @@ public final class KubernetesDriver implements RoleDriver {
         return node;
     }
 
-    private void fence(long epoch, StoredObjects objects) throws IOException {
+    /** The node calls this during {@link #reconcile}, which holds the lock. */
+    private void fence(long epoch) throws IOException {
         boolean loaded =
                 cluster().filter(now -> recoveries.hasReached(now.id(), epoch)).isPresent();
         if (!loaded) { // the records of the volumes would be out of date too
             throw new NotReadyException("The agent is still loading the group's state");
         }
-        storages.stream()
-                .filter(storage -> storage.driver().equals(NAME))
-                .findFirst()
+        storage()
                 .orElseThrow(() -> new NotReadyException("The volumes module is not running on this node"))
-                .fence(objects);
+                .fence(adopt().etcd());
+    }
+
+    Optional<ClusterStorage> storage() {
+        return storages.stream()
+                .filter(storage -> storage.driver().equals(NAME))
+                .findFirst();
     }
 
     Subscription register(ClusterStorage storage) {

@@ -25,7 +25,7 @@ public final class LocalSeed implements Seed {
         ActiveNode self = driver.controlPlane();
         Map<String, Instant> snapshots = self.node().snapshots().list().stream()
                 .collect(Collectors.toMap(EtcdSnapshots.EtcdSnapshot::name, EtcdSnapshots.EtcdSnapshot::takenAt));
-        return new Seed.State(self.hosts(), self.node().hasEtcdData(), snapshots);
+        return new Seed.State(self.hosts(), self.node().hasEtcdData(), snapshots, driver.storage());
     }
 
     /** The cache is discarded before a recovery, so one that exists afterwards was loaded from the recovered etcd. */

@@ -58,11 +58,6 @@ final class EtcdMember {
      */
     private record State(long epoch, boolean forceNewCluster, boolean unfenced) {}
 
-    /** Fences the replaced volumes in this member's objects. */
-    interface Fence {
-        void apply(long epoch) throws IOException;
-    }
-
     /** The file from which etcd reads its configuration when it starts. */
     interface ConfigFile {
         void write(String yaml) throws IOException;
@@ -163,7 +158,7 @@ final class EtcdMember {
     }
 
     /** Completes a join or a recovery, and returns why the member cannot serve an API server yet. */
-    Optional<String> advance(NodeSpec spec, EtcdState now, Fence fence) throws IOException {
+    Optional<String> advance(NodeSpec spec, EtcdState now, StorageFence fence) throws IOException {
         if (now == EtcdState.LEARNER) {
             try {
                 controlPlane.call(spec, Operation.PROMOTE_MEMBER, state.epoch(), Boolean.class);

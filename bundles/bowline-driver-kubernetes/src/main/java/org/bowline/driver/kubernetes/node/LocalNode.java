@@ -73,7 +73,7 @@ public final class LocalNode {
     private final EtcdSnapshots snapshots;
     private final ContainerRuntime runtime;
     private final ApiConnection connection;
-    private final EtcdMember.Fence fence;
+    private final StorageFence fence;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
     private volatile @Nullable NodeHttpClient http;
     private volatile @Nullable Etcd etcd;
@@ -87,12 +87,12 @@ public final class LocalNode {
             NodeNetwork network,
             ControlPlaneClient controlPlane,
             ApiConnection connection,
-            StorageFence storage)
+            StorageFence fence)
             throws IOException {
         this.connection = connection;
         this.bundles = bundles;
         this.network = network;
-        fence = epoch -> storage.apply(epoch, etcd());
+        this.fence = fence;
         paths = bundles.paths();
         reports = controlPlane.reports();
         credentials = new NodeCredentials(paths, controlPlane);

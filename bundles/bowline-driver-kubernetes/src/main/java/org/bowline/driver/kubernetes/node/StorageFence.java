@@ -1,9 +1,8 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
-import org.bowline.api.cluster.StoredObjects;
 
 /** Calls {@link org.bowline.api.cluster.ClusterStorage#fence} for the {@link Recovery} with the given epoch. */
 public interface StorageFence {
-    void apply(long epoch, StoredObjects objects) throws IOException;
+    void apply(long epoch) throws IOException;
 }

@@ -2,13 +2,11 @@ package org.bowline.driver.kubernetes.recovery;
 
 import java.io.IOException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
-import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.operation.Operation;
@@ -26,7 +24,6 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
  * Plans, starts and runs the recoveries of which this host is the seed. They are stored in a file, because the group
@@ -44,9 +41,6 @@ public final class Recoveries extends OperationLog<RecoveryJob> {
             "The recovery did not complete",
             "Check kubernetes:status. If necessary, start another recovery.");
     static final String SUBJECT = "etcd";
-
-    @Reference(policy = ReferencePolicy.DYNAMIC)
-    volatile List<ClusterStorage> storages = List.of();
 
     private final Seed seed;
     private final Host host;
@@ -87,7 +81,7 @@ public final class Recoveries extends OperationLog<RecoveryJob> {
     public Plan plan(String snapshot) throws IOException {
         Seed.State state = seed.state();
         return RecoveryRules.plan(
-                decide(state, snapshot), state, running(SUBJECT).isPresent(), storages);
+                decide(state, snapshot), state, running(SUBJECT).isPresent());
     }
 
     /**
@@ -118,7 +112,7 @@ public final class Recoveries extends OperationLog<RecoveryJob> {
     private Operation begin(String snapshot, String confirmation, Approval approval, Actor actor) throws IOException {
         Seed.State state = seed.state();
         RecoveryJob job = decide(state, snapshot);
-        Plan plan = RecoveryRules.plan(job, state, running(SUBJECT).isPresent(), storages);
+        Plan plan = RecoveryRules.plan(job, state, running(SUBJECT).isPresent());
         approval.check(plan);
         if (!plan.phrase().equals(confirmation)) {
             throw new RefusedException(

@@ -2,7 +2,6 @@ package org.bowline.driver.kubernetes.recovery;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -43,12 +42,10 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 hosts.spec().assignment().cluster(), snapshot, group.generation(), previousEpoch, bootId, first);
     }
 
-    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning, List<ClusterStorage> storages) {
+    static Plan plan(RecoveryJob job, Seed.State seed, boolean anotherIsRunning) {
         NodeSpec spec = seed.hosts().spec();
         String name = seed.hosts().hostName(spec.self());
-        Optional<ClusterStorage> storage = storages.stream()
-                .filter(one -> one.driver().equals("kubernetes"))
-                .findFirst();
+        Optional<ClusterStorage> storage = seed.storage();
         Plan.Builder plan = Plan.titled(titleOf(job))
                 .phrase(spec.assignment().name())
                 .basedOn(job.cluster(), spec.self().host().value(), Long.toString(job.previousEpoch()));

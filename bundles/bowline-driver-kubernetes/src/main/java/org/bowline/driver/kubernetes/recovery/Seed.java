@@ -3,6 +3,8 @@ package org.bowline.driver.kubernetes.recovery;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 
 /**
@@ -10,8 +12,15 @@ import org.bowline.driver.kubernetes.model.ClusterHosts;
  * {@link org.bowline.api.RefusedException} unless this host is running a control-plane node.
  */
 public interface Seed {
-    /** @param snapshots when each etcd snapshot on this node was taken, by name */
-    record State(ClusterHosts hosts, boolean hasEtcdData, Map<String, Instant> snapshots) {}
+    /**
+     * @param snapshots when each etcd snapshot on this node was taken, by name
+     * @param storage empty unless the volumes module is running on this node
+     */
+    record State(
+            ClusterHosts hosts,
+            boolean hasEtcdData,
+            Map<String, Instant> snapshots,
+            Optional<ClusterStorage> storage) {}
 
     State state() throws IOException;
 

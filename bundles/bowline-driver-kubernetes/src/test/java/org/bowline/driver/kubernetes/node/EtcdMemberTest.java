@@ -205,7 +205,7 @@ class EtcdMemberTest {
     }
 
     private void assertFencesBeforeServing() throws IOException {
-        EtcdMember.Fence failing = epoch -> {
+        StorageFence failing = epoch -> {
             throw new IOException("no module");
         };
         assertThat(member().advance(spec, EtcdState.LEADER, failing).orElseThrow())

@@ -23,6 +23,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.group.Group;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.pairing.Pairing;
@@ -65,12 +66,13 @@ class RecoveriesTest {
         final Map<String, Instant> snapshots = new HashMap<>(Map.of(SNAPSHOT, Instant.EPOCH));
         boolean hasData = true;
         volatile boolean rebuilds = true;
+        Optional<ClusterStorage> storage = Optional.empty();
 
         @Override
         public Seed.State state() throws IOException {
             ClusterHosts hosts = new ClusterHosts(
                     cluster.spec(SECOND), cluster.reports(SECOND).snapshot(), group.view(), cluster.lost);
-            return new Seed.State(hosts, hasData, snapshots);
+            return new Seed.State(hosts, hasData, snapshots, storage);
         }
 
         @Override
@@ -86,9 +88,8 @@ class RecoveriesTest {
     }
 
     private Recoveries open(String phrase) throws IOException {
-        Recoveries opened = new Recoveries(seed, host, group, pairing, audit);
-        opened.storages = List.of(TestStorage.requiring(phrase));
-        return opened;
+        seed.storage = Optional.of(TestStorage.requiring(phrase));
+        return new Recoveries(seed, host, group, pairing, audit);
     }
 
     private void becomeVoter() throws IOException {
@@ -170,7 +171,7 @@ class RecoveriesTest {
     void etcdCannotGoBackWithoutTheVolumesModule() throws IOException {
         loseQuorum();
         assertThat(refusal("")).isEmpty();
-        recoveries.storages = List.of();
+        seed.storage = Optional.empty();
 
         assertThat(refusal("")).contains("recovery-refused");
         assertRefused("recovery-refused", "plant", Approval.ANY);

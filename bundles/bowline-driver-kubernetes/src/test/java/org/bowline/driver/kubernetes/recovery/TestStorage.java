@@ -12,11 +12,9 @@ final class TestStorage {
     static ClusterStorage requiring(String phrase) {
         return TestServices.proxy(
                 ClusterStorage.class,
-                (self, method, arguments) -> method.getName().equals("driver")
-                        ? "kubernetes"
-                        : Plan.titled("")
-                                .phrase(phrase)
-                                .warning("newer than " + arguments[0])
-                                .build());
+                (self, method, arguments) -> Plan.titled("")
+                        .phrase(phrase)
+                        .warning("newer than " + arguments[0])
+                        .build());
     }
 }
