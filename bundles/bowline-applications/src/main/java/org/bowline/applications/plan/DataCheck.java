@@ -3,6 +3,7 @@ package org.bowline.applications.plan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Rendered;
@@ -73,6 +74,7 @@ public final class DataCheck {
         checkIdle(plan, state.application().withClaims(to.rendered().claims().keySet()));
         plan.compareVolumes(current, to.rendered());
         plan.listEmptyClaims(current, volumes().snapshots(), to.rendered());
+        Set<String> originsInUse = volumes().originsInUse();
         for (Volume volume : current) {
             if (!to.rendered().hasClaim(volume.claim())) {
                 continue;
@@ -87,7 +89,7 @@ public final class DataCheck {
             if (origin.isPresent()
                     && (adopted
                             || OriginRules.isAhead(origin.get(), state)
-                            || OriginRules.isRestored(volume, state, volumes().originsInUse()))) {
+                            || OriginRules.isRestored(volume, state, originsInUse))) {
                 origins.compare(origin.get(), to).forEach(text -> plan.warn(volume.claimName() + ": " + text));
             } else if (adopted) {
                 plan.warn(volume.claimName()
