@@ -47,7 +47,7 @@ public final class VolumeEraser {
             "volume-in-use",
             409,
             "The volume is in use",
-            "Uninstall the application and delete its PersistentVolumeClaim first, or replace the volume with volume:reset.");
+            "To erase all volumes of the claim, run app:uninstall APPLICATION --delete-volume CLAIM, even if the application is already uninstalled. Omit the claim's namespace. Otherwise, replace the volume with volume:reset first.");
     public static final RefusalType NOT_ERASED = RefusalType.of(
             "volume-not-erased",
             409,

@@ -99,4 +99,15 @@ class VolumeEraserApiIT extends VolumeScenario {
         assertThat(result.out()).contains("from the list").doesNotContain("Erased");
         assertThat(rows(original)).hasContent("first");
     }
+
+    @Test
+    void theRefusalForALeftOverClaimNamesTheCommandThatErasesIt() throws Exception {
+        api.resource(Fixtures.pending(original.claim(), "b")).create();
+        CommandRunner shell = new CommandRunner(List.of(VolumeCommands.Delete.class), a.eraser);
+
+        var result = shell.run("volume:delete", original.volume(), "--confirm", original.claim());
+
+        assertThat(result.error()).contains(original.claim(), "app:uninstall", "--delete-volume");
+        assertThat(rows(original)).hasContent("first");
+    }
 }
