@@ -276,6 +276,8 @@ public final class KubernetesCommands {
                 Operation started = recoveries.recover(snapshot, typed, Approval.of(plan), out.actor());
                 awaitOperation(out, started.id(), Recoveries.FAILED);
                 out.progress("The API is available on this node. Follow the other nodes with kubernetes:status.");
+            } else if (isHumanReadable()) {
+                out.line("To apply this plan, replace --dry-run with --confirm %s", plan.phrase());
             }
             return OK;
         }

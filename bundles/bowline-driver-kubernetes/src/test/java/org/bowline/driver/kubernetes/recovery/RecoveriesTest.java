@@ -37,6 +37,8 @@ import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.shell.KubernetesCommands;
+import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -382,9 +384,12 @@ class RecoveriesTest {
     }
 
     @Test
-    void theClustersNameDoesNotConfirmARiskToTheData() throws IOException {
+    void theClustersNameDoesNotConfirmARiskToTheData() throws Exception {
         recoveries = open("at-risk");
 
+        CommandRunner shell = new CommandRunner(List.of(KubernetesCommands.Recover.class), recoveries);
+        var dryRun = shell.run("kubernetes:recover", "--dry-run", "--snapshot", SNAPSHOT);
+        assertThat(dryRun.out()).contains("--confirm plant-at-risk");
         assertThat(recoveries.plan("").phrase()).isEqualTo("plant");
         assertRefused("not-confirmed", "plant", Approval.ANY);
         recoveries.recover(SNAPSHOT, "plant-at-risk", Approval.ANY, Actor.SYSTEM);
