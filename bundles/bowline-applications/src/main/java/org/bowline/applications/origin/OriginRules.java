@@ -47,7 +47,9 @@ public final class OriginRules {
         for (Stored revision : state.revisions()) {
             // An etcd snapshot from the middle of an upgrade has the revision, but its predecessor is still deployed.
             boolean applied = revision.wasDeployed() || state.deployed() == 0;
-            boolean later = succeeded(revision, state) && revision.createdAt().isAfter(origin.created());
+            boolean later = succeeded(revision, state)
+                    && revision.createdAt().isAfter(origin.created())
+                    && !isRecordedBefore(revision, origin, state.application());
             if (applied && (later || revision.uid().equals(origin.id()))) {
                 return false;
             }
@@ -71,6 +73,21 @@ public final class OriginRules {
                 .filter(one -> isOf(one, state.application().release()))
                 .map(Origin::id);
         return (recorded || !deployedSince) && origin.isPresent() && !origin.equals(current);
+    }
+
+    /** The history survives a restore of etcd, and keeps its order if a clock is set back between two operations. */
+    private static boolean isRecordedBefore(Stored revision, Origin origin, Application application) {
+        // Helm reuses numbers, so the operation with a revision's number may have created another revision.
+        Optional<Finished> ofRevision = application
+                .creatorOf(revision.number())
+                .filter(one -> !revision.createdAt().isAfter(one.endedAt()));
+        Optional<Finished> ofOrigin = application
+                .creatorOf(origin.revision())
+                .filter(one -> one.succeeded() && one.request().version().equals(origin.version()));
+        List<Finished> newestFirst = application.history();
+        return ofRevision.isPresent()
+                && ofOrigin.isPresent()
+                && newestFirst.indexOf(ofOrigin.get()) < newestFirst.indexOf(ofRevision.get());
     }
 
     private static boolean succeeded(Stored revision, ReleaseState state) {

@@ -38,6 +38,29 @@ class OriginRulesTest {
         assertThat(isAheadOf(NEW)).isFalse();
     }
 
+    private static Finished deployed(Action action, int revision, long second) {
+        return new Finished(
+                Fixtures.request(action, revision - 1), List.of(revision), Instant.ofEpochSecond(second), "");
+    }
+
+    @Test
+    void dataIsAheadAlthoughTheClockWasSetBackBeforeItsUpgrade() {
+        Stored first = new Stored(SHOP, 1, "deployed", Instant.ofEpochSecond(500), "first", "1");
+        Application upgraded = NEW.finish(deployed(Action.INSTALL, 1, 510)).finish(deployed(Action.UPGRADE, 2, 110));
+
+        assertThat(isAheadOf(upgraded, first)).isTrue();
+    }
+
+    @Test
+    void dataIsNotAheadOfALaterInstallationWithALowerNumber() {
+        Stored again = new Stored(SHOP, 1, "deployed", Instant.ofEpochSecond(500), "again", "1");
+        Application upgraded = NEW.finish(deployed(Action.INSTALL, 1, 10)).finish(deployed(Action.UPGRADE, 2, 110));
+
+        assertThat(isAheadOf(upgraded, again)).as("installed with Helm").isFalse();
+        assertThat(isAheadOf(upgraded.finish(deployed(Action.INSTALL, 1, 510)), again))
+                .isFalse();
+    }
+
     @Test
     void dataIsAheadOfAnEtcdSnapshotFromTheMiddleOfItsUpgrade() {
         assertThat(isAheadOf(NEW, stored(2, "pending-upgrade"), stored(1, "deployed")))
