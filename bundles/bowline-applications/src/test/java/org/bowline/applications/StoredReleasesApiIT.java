@@ -27,6 +27,7 @@ import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.HistoryEntry;
@@ -321,5 +322,20 @@ class StoredReleasesApiIT extends ModuleFixture {
                         .withMessage(Integer.toString(number))
                         .build())
                 .create();
+    }
+
+    @Test
+    void anUninstalledApplicationStaysListedWhileItsVolumesAreUnknown() throws IOException {
+        slice.replaceIdle(slice.get(shop), slice.get(shop).withClaims(Set.of(shop.namespace() + "/rows")));
+        refusal(Refusal.NOT_FOUND, () -> monitor.find(shop.toString()));
+
+        data.unbindVolumes(data.requireVolumes());
+        ApplicationStatus status = monitor.find(shop.toString());
+        assertThat(status.health()).isEqualTo(Health.NOT_INSTALLED);
+        assertThat(status.problems()).singleElement().asString().contains("volumes module");
+
+        provision("rows", "rows");
+        data.bindVolumes(snapshots);
+        assertThat(monitor.find(shop.toString()).problems()).isEmpty();
     }
 }

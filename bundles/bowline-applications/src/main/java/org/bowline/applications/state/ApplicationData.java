@@ -32,10 +32,9 @@ public final class ApplicationData {
         service.compareAndSet(removed, null);
     }
 
-    /** Returns the current volumes, or none while the module is stopped. Use this only for display. */
-    public List<Volumes.Volume> knownVolumes() {
-        Volumes volumes = service.get();
-        return volumes == null ? List.of() : volumes.current();
+    /** Returns the current volumes, or empty while the module is stopped. Use this only for display. */
+    public Optional<List<Volumes.Volume>> knownVolumes() {
+        return Optional.ofNullable(service.get()).map(Volumes::current);
     }
 
     /** Returns the volumes module's service, or refuses with {@code application-volumes-unavailable}. */

@@ -17,8 +17,9 @@ import org.bowline.volumes.api.Volumes.Volume;
  * The cached Kubernetes objects, and what Bowline knows about the hosts.
  *
  * @param volumes the volumes that no restore or move has replaced
+ * @param volumesKnown false while the volumes module is stopped
  */
-record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volumes) {
+record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volumes, boolean volumesKnown) {
     /** Returns how many pods a workload should have, or empty if it does not exist. */
     Optional<Integer> desiredPods(ObjectKey workload) {
         String namespace = workload.namespace();

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.ReleaseName;
@@ -39,6 +40,7 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
             ReleaseName release = application.release();
             if (installed.containsKey(release)
                     || tasks.containsKey(release)
+                    || hasUnknownData(cluster, application)
                     || !application.isGone(cluster.volumes())) {
                 listed.put(release, application);
             }
@@ -65,13 +67,23 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
         Revision newest = last.flatMap(loaded::get).orElse(current);
         ApplicationStatus status = new StatusBuilder(
                         cluster, application, task, current, newest, ownsNamespace(release, all))
-                .status(id(release, all), task == null ? newerData(cluster, state, current) : List.of());
+                .status(id(release, all), task == null ? dataProblems(cluster, state, current) : List.of());
         // The problems may quote secrets of the newest revision, which cannot be removed without reading it.
         Optional<String> unread = last.filter(one -> loaded.get(one).isEmpty()).map(loaded::whyMissing);
         return unread.isPresent() && !status.problems().isEmpty() ? status.unknown(unread.get()) : status;
     }
 
-    private static List<Cause> newerData(ClusterSnapshot cluster, ReleaseState state, Revision current) {
+    private static boolean hasUnknownData(ClusterSnapshot cluster, Application application) {
+        return !cluster.volumesKnown() && !application.claims().isEmpty();
+    }
+
+    private static List<Cause> dataProblems(ClusterSnapshot cluster, ReleaseState state, Revision current) {
+        if (state.current().isEmpty() && hasUnknownData(cluster, state.application())) {
+            return List.of(new Cause(
+                    Cause.Rank.CANNOT_START,
+                    "The volumes module is not running, so any kept volumes are not shown",
+                    ApplicationRefusals.VOLUMES_UNAVAILABLE.fix()));
+        }
         return cluster.volumes().stream()
                 .filter(volume -> current.rendered().hasClaim(volume.claim()))
                 .flatMap(volume -> volume.origin().stream())

@@ -53,7 +53,7 @@ public final class StatusMonitor implements AutoCloseable {
             long groupRevision,
             List<ObjectIndex<?>> objects,
             List<Node> nodes,
-            List<Volume> volumes,
+            Optional<List<Volume>> volumes,
             LoadedRevisions revisions) {}
 
     /** The releases that were last in the cache. They stay listed while it reloads. */
@@ -188,7 +188,11 @@ public final class StatusMonitor implements AutoCloseable {
                 data.knownVolumes(),
                 revisions);
         if (!inputs.equals(derivedFrom)) {
-            ClusterSnapshot cluster = new ClusterSnapshot(state, inputs.nodes(), inputs.volumes());
+            ClusterSnapshot cluster = new ClusterSnapshot(
+                    state,
+                    inputs.nodes(),
+                    inputs.volumes().orElse(List.of()),
+                    inputs.volumes().isPresent());
             derived = list(clusterId).derive(cluster, inputs.revisions());
             derivedFrom = inputs;
         }

@@ -39,7 +39,7 @@ class ClusterSnapshotTest {
                 metadata: {namespace: shop, name: rows, annotations: {%s: Read-only file system}}
                 status: {phase: %s}
                 """.formatted(Volumes.LAST_FAILURE, phase));
-        return new ClusterSnapshot(ClusterState.of(List.of(pod, claim)), List.of(), List.of())
+        return new ClusterSnapshot(ClusterState.of(List.of(pod, claim)), List.of(), List.of(), true)
                 .rootCause(PodState.of(pod, List.of()))
                 .orElseThrow()
                 .reason();
@@ -55,7 +55,7 @@ class ClusterSnapshotTest {
         Volume volume = new Volume(
                 "pv", claim, HOST, "b", true, Optional.empty(), Instant.EPOCH, Optional.empty(), Optional.of(full));
         List<Node> nodes = List.of(new Node("b", HOST, "b", "192.0.2.2", false, true, true));
-        return new ClusterSnapshot(ClusterState.of(List.of(killed)), nodes, List.of(volume))
+        return new ClusterSnapshot(ClusterState.of(List.of(killed)), nodes, List.of(volume), true)
                 .rootCause(PodState.of(killed, nodes))
                 .orElseThrow()
                 .reason();
