@@ -31,6 +31,7 @@ import org.bowline.volumes.tree.ValidatingReader;
  */
 public final class Extractor {
     private static final int PAGE = 4096; // bytes; the granularity of holes
+    private static final int WRITE_BEHIND = (16 << 20) / Block.SIZE; // blocks; shortens the final flush
     private static final byte[] ZEROS = new byte[PAGE];
 
     private final ChunkStore store;
@@ -142,6 +143,9 @@ public final class Extractor {
                         file.seek(block.index() * Block.SIZE + at);
                         file.write(bytes, at, length);
                     }
+                }
+                if ((block.index() + 1) % WRITE_BEHIND == 0) {
+                    Libc.check(Libc.startWriteback(created.descriptor()), "write a file to disk");
                 }
             }
             file.setLength(entry.status().size());

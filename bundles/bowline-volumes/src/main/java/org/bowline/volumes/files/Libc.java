@@ -34,6 +34,7 @@ final class Libc {
     static final int SEEK_HOLE = 4;
     static final int PUNCH_HOLE = 3; // with FALLOC_FL_KEEP_SIZE
     static final int FADV_DONTNEED = 4;
+    static final int SYNC_FILE_RANGE_WRITE = 2;
     static final int F_WRLCK = 1;
     static final int F_SETSIG = 10;
     static final int F_SETLEASE = 1024;
@@ -145,6 +146,11 @@ final class Libc {
 
     static int fdatasync(int file) {
         return callInt("fdatasync", file);
+    }
+
+    /** Starts writing a file's dirty pages to disk, without waiting for them. */
+    static int startWriteback(int file) {
+        return callInt("sync_file_range", file, 0L, 0L, SYNC_FILE_RANGE_WRITE);
     }
 
     static int syncfs(int file) {
