@@ -55,7 +55,7 @@ class DnsOutageTest {
     }
 
     private ApplicationStatus status() {
-        ClusterSnapshot cluster = new ClusterSnapshot(ClusterState.of(objects), nodes, List.of());
+        ClusterSnapshot cluster = new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(), true);
         return new StatusBuilder(cluster, NEW, null, revision(), revision(), true).status("shop", List.of());
     }
 
