@@ -187,15 +187,9 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     void oneControlPlaneNodeRecoversTheClusterAndTheOthersRejoin() throws IOException {
         site.powerOff(edge(2));
         site.powerOff(edge(3));
-        eventually(() -> {
-            assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("down");
-            assertThat(dryRun("POST", RECOVER, Map.of())).isEmpty();
-        });
 
-        recover(Map.of("confirm", "edge"));
+        recoverQuorum();
 
-        eventually(() ->
-                assertThat(kubectl("get --raw /readyz --request-timeout=10s")).isEqualTo("ok"));
         kubectl("create configmap after-recovery");
         awaitServing(virtualIp);
 
@@ -205,6 +199,16 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         for (Agent server : controlPlane()) {
             eventually(() -> assertThat(configMaps(server)).contains("original", "after-recovery"));
         }
+    }
+
+    private void recoverQuorum() throws IOException {
+        eventually(() -> {
+            assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("down");
+            assertThat(dryRun("POST", RECOVER, Map.of())).isEmpty();
+        });
+        recover(Map.of("confirm", "edge"));
+        eventually(() ->
+                assertThat(kubectl("get --raw /readyz --request-timeout=10s")).isEqualTo("ok"));
     }
 
     private void recover(Map<String, String> request) throws IOException {
@@ -237,5 +241,40 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         recover(Map.of("snapshot", snapshot, "confirm", "edge"));
 
         awaitWorking();
+    }
+
+    @Test
+    @Order(10)
+    void twoNodesThatRecoveredSeparatelyEndUpWithOneEtcd() throws IOException {
+        powerOffAll(); // a running host would pass the first takeover on to the second node
+        for (Agent seed : List.of(edge(1), edge(2))) {
+            site.powerOn(seed);
+            recoverQuorum();
+            kubectl("create configmap on-" + seed.name());
+            site.powerOff(seed);
+        }
+
+        site.powerOn(edge(1), edge(2));
+        awaitOneEtcd(List.of(edge(1), edge(2)));
+        site.powerOn(edge(3), edge(4), edge(5));
+
+        awaitOneEtcd(controlPlane());
+        awaitWorking();
+    }
+
+    /** Follows the takeover that ranks higher, which can be either one. */
+    private void awaitOneEtcd(List<Agent> servers) {
+        eventually(() -> {
+            for (Agent server : servers) {
+                if (SiteOperator.allows(server, "/leader/yield")) {
+                    server.rest().post("/leader/yield", Map.of());
+                }
+            }
+            List<String> expected = configMaps(edge(1));
+            assertThat(expected).filteredOn(name -> name.startsWith("on-")).hasSize(1);
+            for (Agent server : servers) {
+                assertThat(configMaps(server)).isEqualTo(expected);
+            }
+        });
     }
 }

@@ -196,7 +196,11 @@ public final class KubernetesDriver implements RoleDriver {
         boolean broken = false;
         try {
             KubernetesBackupPart.completeRestore(host, group, spec, paths());
-            problem = local.reconcile(spec, recovery(spec), registry.view().address());
+            problem = local.reconcile(
+                    spec,
+                    recovery(spec),
+                    epoch -> recoveries.hasReached(assignment.cluster(), epoch),
+                    registry.view().address());
         } catch (IOException e) {
             LOG.debug("The node is not running yet", e);
             broken = !(e instanceof NotReadyException);

@@ -69,8 +69,8 @@ record ContainerRuntime(NodePaths paths) {
     }
 
     /**
-     * Returns whether etcd was restored from a snapshot after the containers were started. The first call, which must
-     * precede the start of the kubelet, records the current recovery.
+     * Returns whether etcd was restored from a snapshot, or replaced by a rival's, after the containers were started.
+     * The first call, which must precede the start of the kubelet, records the current recovery.
      *
      * @param directory exists for as long as the containers do
      */
@@ -81,7 +81,9 @@ record ContainerRuntime(NodePaths paths) {
             AtomicFiles.replace(file, epoch.getBytes(StandardCharsets.US_ASCII));
         }
         long started = Long.parseLong(Files.readString(file));
-        return recovery.filter(latest -> latest.restoreEpoch() > started).isPresent();
+        return recovery.filter(latest ->
+                        Epochs.replaces(latest.restoreEpoch(), started) || Epochs.areRivals(latest.epoch(), started))
+                .isPresent();
     }
 
     Optional<String> problem() {

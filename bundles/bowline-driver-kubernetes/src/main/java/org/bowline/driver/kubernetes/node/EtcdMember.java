@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -55,8 +56,9 @@ final class EtcdMember {
      * @param epoch the last recovery that was carried out
      * @param forceNewCluster whether etcd still has to drop the other members
      * @param unfenced whether the recovered objects may still lead to replaced volumes
+     * @param earlier the epochs that this member has left
      */
-    private record State(long epoch, boolean forceNewCluster, boolean unfenced) {}
+    private record State(long epoch, boolean forceNewCluster, boolean unfenced, List<Long> earlier) {}
 
     /** The file from which etcd reads its configuration when it starts. */
     interface ConfigFile {
@@ -71,20 +73,39 @@ final class EtcdMember {
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
-                .orElse(new State(0, false, false));
+                .orElse(new State(0, false, false, List.of()));
     }
 
     boolean hasData() {
         return Files.isDirectory(data.resolve("member/wal"));
     }
 
+    /** A takeover can bring an earlier recovery back. Its seed would create a second etcd by repeating it. */
     boolean needs(Recovery recovery) {
-        return recovery.epoch() > state.epoch();
+        return Epochs.replaces(recovery.epoch(), state.epoch())
+                && !state.earlier().contains(recovery.epoch());
+    }
+
+    /**
+     * Returns a problem if the group has forgotten this member's recovery. The member may have the newest data or the
+     * only quorum, so it keeps running until an admin decides.
+     *
+     * @param latest the group's recovery, which this member does not {@linkplain #needs need}
+     * @param loaded whether the group's state is recent enough to include the recovery with a given epoch
+     */
+    Optional<String> checkForgotten(Optional<Recovery> latest, LongPredicate loaded) {
+        long own = state.epoch();
+        if (own == 0 || own == latest.map(Recovery::epoch).orElse(0L) || !loaded.test(own)) {
+            return Optional.empty();
+        }
+        return Optional.of("A takeover has forgotten this node's etcd recovery. On the node with the data to keep,"
+                + " run kubernetes:snapshot-create and then kubernetes:recover --snapshot NAME");
     }
 
     /** Returns whether this member has completed exactly that recovery, and so may admit a node that knows of it. */
     boolean isCurrent(long epoch) {
-        return state.equals(new State(epoch, false, false));
+        State now = state;
+        return now.epoch() == epoch && !now.forceNewCluster() && !now.unfenced();
     }
 
     /**
@@ -107,7 +128,9 @@ final class EtcdMember {
             setAside(recovery);
             AtomicFiles.move(restored, data);
         }
-        save(new State(recovery.epoch(), part == EtcdRules.Part.KEEP_DATA, part != EtcdRules.Part.REJOIN));
+        List<Long> earlier = new ArrayList<>(state.earlier());
+        earlier.add(state.epoch());
+        save(new State(recovery.epoch(), part == EtcdRules.Part.KEEP_DATA, part != EtcdRules.Part.REJOIN, earlier));
         joins.pauseFor(JOIN_RETRY);
         LOG.warn(
                 "Recovering etcd: {}",
@@ -115,11 +138,14 @@ final class EtcdMember {
     }
 
     private void setAside(Recovery recovery) throws IOException {
-        Path aside = data.resolveSibling("etcd.before-recovery-" + recovery.epoch());
-        if (Files.exists(data) && !Files.exists(aside)) {
+        String name = "etcd.before-recovery-" + recovery.epoch();
+        Path aside = data.resolveSibling(name);
+        for (int number = 2; Files.exists(aside); number++) {
+            aside = data.resolveSibling(name + "." + number);
+        }
+        if (Files.exists(data)) {
             AtomicFiles.move(data, aside);
         }
-        FileTree.delete(data);
     }
 
     private static void restore(NodeSpec spec, Recovery recovery, Bundles.Programs programs, Path snapshot, Path target)
@@ -167,7 +193,7 @@ final class EtcdMember {
             }
         } else if (now == EtcdState.LEADER && state.forceNewCluster()) {
             write(spec, spec.self().name() + "=" + spec.etcdPeerUrl(spec.self()), "existing", false);
-            save(new State(state.epoch(), false, state.unfenced()));
+            save(new State(state.epoch(), false, state.unfenced(), state.earlier()));
         }
         if (now.hasQuorum() && state.unfenced()) {
             try {
@@ -178,7 +204,7 @@ final class EtcdMember {
                         : "";
                 return Optional.of("the replaced volumes are not fenced yet. " + cause + e.getMessage());
             }
-            save(new State(state.epoch(), state.forceNewCluster(), false));
+            save(new State(state.epoch(), state.forceNewCluster(), false, state.earlier()));
         }
         return switch (now) {
             case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
@@ -112,14 +113,16 @@ public final class LocalNode {
     /**
      * Takes one step towards the desired state. Blocks while programs are unpacked or daemons are stopped.
      *
+     * @param loaded see {@link EtcdMember#checkForgotten}
      * @return the root cause if the node is not fully working yet
      * @throws NotReadyException if the node has to wait for another node
      */
-    public Optional<String> reconcile(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
+    public Optional<String> reconcile(NodeSpec spec, Optional<Recovery> recovery, LongPredicate loaded, String registry)
+            throws IOException {
         readiness = NodeReadiness.UNKNOWN;
         try {
             Optional<String> problem = step(spec, recovery, registry);
-            publish(spec, problem.orElse(""));
+            publish(spec, member.checkForgotten(recovery, loaded).orElse(problem.orElse("")));
             return problem;
         } catch (IOException e) {
             etcdState = EtcdState.UNKNOWN;

@@ -7,7 +7,7 @@ import org.bowline.api.identity.HostId;
  * out when they return.
  *
  * @param cluster the cluster id
- * @param epoch increases with each request
+ * @param epoch identifies the request; see {@link Epochs}
  * @param seed the node whose data is kept; all other members join it without data
  * @param snapshot the name of the seed's snapshot to restore; empty to keep its current data
  * @param restoreEpoch the epoch of the latest request that named a snapshot, which a node may have missed; 0 if none

@@ -10,12 +10,12 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
+import org.bowline.driver.kubernetes.node.Epochs;
 import org.bowline.driver.kubernetes.node.Recovery;
 
 /** The latest {@link Recovery} in the group's state. Thread-safe; only {@link #commit} blocks. */
 public final class RecoveryRequests {
     private static final String KEY = "latest";
-    private static final long EPOCHS_PER_GENERATION = 1000;
 
     private final Group group;
     private final Slice<Recovery> slice;
@@ -44,16 +44,16 @@ public final class RecoveryRequests {
         Precondition unchanged =
                 slice.get(KEY).map(entry -> slice.unchanged(KEY, entry)).orElse(slice.absent(KEY));
         GroupView view = group.view();
-        // The generation orders two recoveries that were made without knowledge of each other.
-        long last = Math.max(view.generation() * EPOCHS_PER_GENERATION, epoch(cluster));
+        long epoch = Epochs.next(view, epoch(cluster));
         long restoreEpoch =
-                snapshot.isEmpty() ? latest(cluster).map(Recovery::restoreEpoch).orElse(0L) : last + 1;
-        Recovery recovery = new Recovery(cluster, last + 1, view.self(), snapshot, restoreEpoch);
+                snapshot.isEmpty() ? latest(cluster).map(Recovery::restoreEpoch).orElse(0L) : epoch;
+        Recovery recovery = new Recovery(cluster, epoch, view.self(), snapshot, restoreEpoch);
         group.commit(new Commit(List.of(slice.put(KEY, recovery)), List.of(unchanged), actor));
     }
 
-    /** Returns whether this host's state includes a recovery, or a later takeover that may have forgotten it. */
+    /** Returns whether this host's state includes a recovery, or a takeover that may have forgotten it. */
     public boolean hasReached(String cluster, long epoch) {
-        return epoch(cluster) >= epoch || group.view().generation() > epoch / EPOCHS_PER_GENERATION;
+        GroupView view = group.view(); // its id and generation are known before its state
+        return view.hasState() && (epoch(cluster) >= epoch || !Epochs.isFrom(view, epoch));
     }
 }

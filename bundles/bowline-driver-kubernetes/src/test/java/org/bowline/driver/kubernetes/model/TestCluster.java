@@ -23,9 +23,12 @@ import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
+import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.TestHost;
@@ -120,5 +123,21 @@ public final class TestCluster {
                 joined,
                 UpgradeProgress.NONE,
                 Map.of());
+    }
+
+    /** Returns the group of a node that has taken over, without knowing of any other takeover. */
+    public MemoryGroup takeOver(Peer node) throws IOException {
+        MemoryGroup own = new MemoryGroup(world, member(node));
+        own.follow(group.invitation(node.host()));
+        own.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
+        own.takeOver(Actor.SYSTEM);
+        return own;
+    }
+
+    /** Returns the request of a node that has taken over and recovered on its own. */
+    public Recovery recoverAlone(Peer seed) throws IOException {
+        RecoveryRequests requests = new RecoveryRequests(takeOver(seed));
+        requests.commit(ID, "", Actor.SYSTEM);
+        return requests.latest(ID).orElseThrow();
     }
 }

@@ -12,6 +12,7 @@ import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.Templates;
+import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,18 @@ class ContainerRuntimeTest {
         Optional<Recovery> later = Optional.of(new Recovery("edge", 3, TestNodes.FIRST.host(), "", 2));
         assertThat(ContainerRuntime.predatesRestore(before, later)).isTrue();
         assertThat(ContainerRuntime.predatesRestore(after, later)).isFalse();
+    }
+
+    @Test
+    void containersFromARivalRecoveryAreOutdated(@TempDir Path second, @TempDir Path third) throws IOException {
+        TestCluster cluster = new TestCluster();
+        Optional<Recovery> onSecond = Optional.of(cluster.recoverAlone(TestNodes.SECOND));
+        Optional<Recovery> onThird = Optional.of(cluster.recoverAlone(TestNodes.THIRD));
+        assertThat(ContainerRuntime.predatesRestore(second, onSecond)).isFalse();
+        assertThat(ContainerRuntime.predatesRestore(third, onThird)).isFalse();
+
+        assertThat(ContainerRuntime.predatesRestore(second, onThird)).isTrue();
+        assertThat(ContainerRuntime.predatesRestore(third, onSecond)).isTrue();
     }
 
     /** The host-local plug-in has written these files. */

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
@@ -31,6 +32,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryGroup;
@@ -41,6 +43,8 @@ import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovers the first node's member. A script replaces etcdctl, and one agent simulates all other nodes. */
 class EtcdMemberTest {
@@ -178,6 +182,55 @@ class EtcdMemberTest {
         member().advance(spec, EtcdState.LEARNER, fenced::add);
         assertThat(requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
         assertThat(member().isCurrent(7)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSeedJoinsTheRecoveryOfARivalTakeoverAndNeverRepeatsItsOwn(boolean swapped) throws IOException {
+        long one = cluster.recoverAlone(SECOND).epoch();
+        long other = cluster.recoverAlone(TestNodes.THIRD).epoch();
+        Recovery own = new Recovery(TestCluster.ID, swapped ? one : other, FIRST.host(), "", 0);
+        Recovery rival = new Recovery(TestCluster.ID, swapped ? other : one, SECOND.host(), "", 0);
+        recover(own).advance(spec, EtcdState.LEADER, fenced::add);
+        assertThat(member().needs(rival)).isTrue();
+        assertThat(member().isCurrent(rival.epoch()))
+                .as("admits the rival's nodes")
+                .isFalse();
+
+        recover(rival);
+
+        assertThat(paths.node().resolve("etcd.before-recovery-" + rival.epoch() + "/member/wal/log"))
+                .hasContent("original");
+        assertThat(member().isCurrent(rival.epoch())).isTrue();
+        assertThat(List.of(own, rival)).noneMatch(member()::needs);
+    }
+
+    @Test
+    void aForgottenRecoveryIsReportedOnceTheGroupsStateIsLoaded() throws IOException {
+        Optional<Recovery> older = Optional.of(new Recovery(TestCluster.ID, 6, SECOND.host(), "", 0));
+        assertThat(member().checkForgotten(older, epoch -> true))
+                .as("on a worker")
+                .isEmpty();
+
+        EtcdMember member = recover(KEEP);
+
+        assertThat(member.checkForgotten(Optional.of(KEEP), epoch -> true)).isEmpty();
+        assertThat(member.checkForgotten(older, epoch -> false)).isEmpty();
+        assertThat(member.checkForgotten(older, epoch -> true)).isPresent();
+        assertThat(member.checkForgotten(Optional.empty(), epoch -> true).orElseThrow())
+                .contains("kubernetes:recover --snapshot");
+    }
+
+    @Test
+    void dataIsKeptEvenIfOtherDataWasSetAsideForTheSameRecovery() throws IOException {
+        Files.createDirectories(logSetAside.getParent());
+        Files.writeString(logSetAside, "earlier");
+
+        recover(REJOIN);
+
+        assertThat(logSetAside).hasContent("earlier");
+        assertThat(paths.node().resolve("etcd.before-recovery-7.2/member/wal/log"))
+                .hasContent("original");
     }
 
     @Test

@@ -36,6 +36,7 @@ import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.node.Epochs;
 import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.driver.kubernetes.shell.KubernetesCommands;
 import org.bowline.testkit.CommandRunner;
@@ -209,7 +210,7 @@ class RecoveriesTest {
         assertThat(recoveries.operations()).extracting(Operation::status).containsExactly(Operation.Status.COMPLETED);
         assertThat(group.view().generation()).isEqualTo(generation);
         assertThat(requests.latest(TestCluster.ID))
-                .contains(new Recovery(TestCluster.ID, generation * 1000 + 1, SECOND.host(), "", 0));
+                .contains(new Recovery(TestCluster.ID, Epochs.next(group.view(), 0), SECOND.host(), "", 0));
         assertThat(requests.latest("another")).isEmpty();
     }
 

@@ -7,8 +7,12 @@ import java.io.IOException;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Group;
+import org.bowline.api.group.GroupView;
 import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.model.TestNodes;
+import org.bowline.driver.kubernetes.node.Epochs;
 import org.bowline.testkit.MemoryGroup;
+import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.Test;
 
 class RecoveryRequestsTest {
@@ -18,12 +22,56 @@ class RecoveryRequestsTest {
         MemoryGroup group = new MemoryGroup(cluster.world, TestCluster.member(SECOND));
         group.follow(cluster.group.invitation(SECOND.host()));
         RecoveryRequests requests = new RecoveryRequests(group);
-        long forgotten = group.view().generation() * 1000 + 1;
+        long forgotten = Epochs.next(group.view(), 0);
         assertThat(requests.hasReached(TestCluster.ID, forgotten)).isFalse();
 
         group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         group.takeOver(Actor.SYSTEM);
 
         assertThat(requests.hasReached(TestCluster.ID, forgotten)).isTrue();
+    }
+
+    @Test
+    void aSeedDoesNotWaitAfterARivalTakeoverHasWon() throws IOException {
+        TestCluster cluster = new TestCluster();
+        long epoch = cluster.recoverAlone(SECOND).epoch();
+
+        RecoveryRequests rival = new RecoveryRequests(cluster.takeOver(TestNodes.THIRD));
+
+        assertThat(rival.hasReached(TestCluster.ID, epoch)).isTrue();
+    }
+
+    @Test
+    void aSeedWaitsUntilItHasTheStateThatATakeoverInherited() throws IOException {
+        TestCluster cluster = new TestCluster();
+        RecoveryRequests before = new RecoveryRequests(cluster.group);
+        before.commit(TestCluster.ID, "", Actor.SYSTEM);
+        long epoch = before.epoch(TestCluster.ID);
+        MemoryGroup group = cluster.takeOver(SECOND);
+        GroupView view = group.view();
+        GroupView early = new GroupView(
+                view.id(),
+                view.generation(),
+                view.self(),
+                view.voter(),
+                view.leader(),
+                view.voters(),
+                view.members(),
+                1,
+                view.feed(),
+                view.leaderLost(),
+                view.origin(),
+                view.claim(),
+                view.challenge(),
+                view.silent());
+        Group withoutRequest = new TestCluster().group;
+        RecoveryRequests loading = new RecoveryRequests(TestServices.proxy(
+                Group.class,
+                (self, method, arguments) ->
+                        method.getName().equals("view") ? early : method.invoke(withoutRequest, arguments)));
+
+        assertThat(loading.hasReached(TestCluster.ID, epoch)).isFalse();
+        assertThat(new RecoveryRequests(group).hasReached(TestCluster.ID, epoch))
+                .isTrue();
     }
 }
