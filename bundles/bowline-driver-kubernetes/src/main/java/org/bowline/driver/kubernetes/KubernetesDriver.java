@@ -196,10 +196,11 @@ public final class KubernetesDriver implements RoleDriver {
         boolean broken = false;
         try {
             KubernetesBackupPart.completeRestore(host, group, spec, paths());
+            Optional<Recovery> recovery = recovery(spec);
             problem = local.reconcile(
                     spec,
-                    recovery(spec),
-                    epoch -> recoveries.hasReached(assignment.cluster(), epoch),
+                    recovery,
+                    epoch -> recoveries.isUpToDate(assignment.cluster(), recovery, epoch),
                     registry.view().address());
         } catch (IOException e) {
             LOG.debug("The node is not running yet", e);

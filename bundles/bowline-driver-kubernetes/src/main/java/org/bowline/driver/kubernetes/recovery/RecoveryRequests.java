@@ -56,4 +56,9 @@ public final class RecoveryRequests {
         GroupView view = group.view(); // its id and generation are known before its state
         return view.hasState() && (epoch(cluster) >= epoch || !Epochs.isFrom(view, epoch));
     }
+
+    /** Like {@link #hasReached}, but false if {@link #latest} has changed since the caller read it. */
+    public boolean isUpToDate(String cluster, Optional<Recovery> read, long epoch) {
+        return hasReached(cluster, epoch) && latest(cluster).equals(read);
+    }
 }

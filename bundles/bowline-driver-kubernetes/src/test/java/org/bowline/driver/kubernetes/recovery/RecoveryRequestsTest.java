@@ -11,6 +11,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.node.Epochs;
+import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,19 @@ class RecoveryRequestsTest {
         group.takeOver(Actor.SYSTEM);
 
         assertThat(requests.hasReached(TestCluster.ID, forgotten)).isTrue();
+    }
+
+    @Test
+    void aRequestThatWasReadBeforeTheLogWasReplayedIsOutOfDate() throws IOException {
+        RecoveryRequests requests = new RecoveryRequests(new TestCluster().group);
+        Optional<Recovery> early = requests.latest(TestCluster.ID);
+
+        requests.commit(TestCluster.ID, "", Actor.SYSTEM);
+
+        long epoch = requests.epoch(TestCluster.ID);
+        assertThat(requests.isUpToDate(TestCluster.ID, early, epoch)).isFalse();
+        assertThat(requests.isUpToDate(TestCluster.ID, requests.latest(TestCluster.ID), epoch))
+                .isTrue();
     }
 
     @Test
