@@ -2,24 +2,20 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.bowline.itests.Agent;
+import org.bowline.itests.Rest;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Combinations of operations that could lose data. Each test can run alone; those that shrink the site come last. */
-class VolumeCasesLongIT extends RowsScenario {
-    private static final String ROOT = "/var/lib/bowline-volumes";
+class VolumeCasesLongIT extends VolumeCasesScenario {
     private static final int PARTIAL_FAILURE = 9;
-
-    private Path key;
 
     @Test
     @Order(1)
@@ -39,6 +35,10 @@ class VolumeCasesLongIT extends RowsScenario {
                 .containsExactly("one");
         assertThat(rows()).containsExactly("one", "two");
         assertThat(podUid()).isEqualTo(pod);
+        awaitAudit("volume.files", "/ from the snapshot " + name);
+        awaitAudit("volume.extract", "rows from the snapshot " + name);
+        eventually(() -> assertThat(site.volume(claim()).at("/newest/verified").textValue())
+                .isNotBlank());
     }
 
     @Test
@@ -85,6 +85,7 @@ class VolumeCasesLongIT extends RowsScenario {
 
         assertThat(readBackup("verify", "")).contains("is intact", "Incomplete: " + gap);
         assertThat(rowsInBackup()).hasContent("one");
+        damageBackupAndVerify();
     }
 
     @Test
@@ -164,16 +165,27 @@ class VolumeCasesLongIT extends RowsScenario {
 
     @Test
     @Order(8)
+    void anOutageOfClusterDnsIsReportedUntilItEnds() throws Exception {
+        installVault();
+        awaitVault("healthy");
+
+        selectDnsNodes("{\"example.com/absent\":\"true\"}");
+        try {
+            eventually(() -> assertThat(siteProblems()).contains("cluster/dns", "application/vault"));
+            awaitVault("degraded");
+            assertThat(status("vault").path("problems").toString()).contains("Cluster DNS is down");
+        } finally {
+            selectDnsNodes("null");
+        }
+
+        eventually(() -> assertThat(siteProblems()).doesNotContain("cluster/dns", "application/vault"));
+        awaitVault("healthy");
+    }
+
+    @Test
+    @Order(9)
     void restoredDataGetsThePasswordThatItWasWrittenWith() throws Exception {
-        Path chart = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/vault");
-        site.helm(
-                "package",
-                chart.toString(),
-                "--destination",
-                site.lab().directory().toString());
-        site.upload(site.lab().directory().resolve("vault-1.0.0.tgz"));
-        namespace = "vault";
-        shell(0, "app:install vault -y");
+        installVault();
         write("one");
         String password = inPod("echo ${PASSWORD:?}");
         String restore = "volume:restore vault -y --snapshot " + snapshot(namespace);
@@ -187,36 +199,29 @@ class VolumeCasesLongIT extends RowsScenario {
             assertThat(rows()).containsExactly("one");
             assertThat(inPod("echo ${PASSWORD:?}")).isEqualTo(password);
         }
-    }
 
-    @Test
-    @Order(9)
-    void ephemeralVolumesAreDeletedWithTheirPods() throws Exception {
-        apply("ephemeral.yaml", Map.of());
-        kubectl("wait job/scratch --for=condition=Complete --timeout=180s");
-        assertThat(scratchFiles()).hasSize(2);
-
-        kubectl("delete job scratch");
-
-        eventually(() -> assertThat(scratchFiles()).isEmpty());
-        eventually(() -> assertThat(kubectl("get pv") + rest().get("/volumes")).doesNotContain("scratch"));
-    }
-
-    private List<String> scratchFiles() throws IOException {
-        List<String> files = new ArrayList<>();
-        for (Agent agent : site.agents()) {
-            files.addAll(site.on(agent, "[ ! -d %1$s ] || find %1$s -name scratch".formatted(ROOT))
-                    .lines()
-                    .toList());
-        }
-        return files;
+        uploadVault("1.1.0");
+        shell(0, "app:upgrade vault --to 1.1.0 -y");
+        eventually(() -> assertThat(shell(0, restore + " --dry-run"))
+                .contains("Version 1.1.0 will run on the data of version 1.0.0"));
     }
 
     @Test
     @Order(10)
+    void ephemeralVolumesAreDeletedWithTheirPods() throws Exception {
+        runScratchJob();
+
+        kubectl("delete job scratch");
+
+        awaitNoScratchVolumes();
+    }
+
+    @Test
+    @Order(11)
     void claimsKeepTheirCurrentVolumesAfterAnEtcdRestore() throws Exception {
         begin("moved", edge(1));
         begin("restored", edge(2));
+        startScratchPod();
         String etcd =
                 rest().post("/kubernetes/snapshots", Map.of()).path("name").asText();
         shell(0, "volume:restore restored -y --snapshot " + snapshot(namespace));
@@ -224,6 +229,8 @@ class VolumeCasesLongIT extends RowsScenario {
         namespace = "moved";
         shell(0, "volume:move moved -y --node edge-2");
         write("two");
+        deleteScratchPod();
+        runScratchJob();
 
         Map<String, String> request = Map.of("snapshot", etcd, "confirm", "edge");
         awaitOperation(
@@ -235,21 +242,34 @@ class VolumeCasesLongIT extends RowsScenario {
             assertThat(get("pvc data -n " + name).at("/spec/volumeName").asText())
                     .isEqualTo(volume());
         }
+        // The restore has brought the deleted pod back, and has dropped the Job.
+        eventually(() -> kubectl("exec scratch -- /bin/sh -c true"));
+        eventually(() -> assertThat(scratchFiles()).isEmpty());
+        writeScratchFile();
+        deleteScratchPod();
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void aLostHostIsReplacedOnceAndItsLaterOfferNamesTheLoss() throws Exception {
         begin("lost", edge(3));
-        snapshot(namespace);
+        Map<String, String> request = Map.of("snapshot", snapshot(namespace), "node", "edge-2");
         write("late");
         String old = volume();
+        Instant replaced;
         site.powerOff(edge(3));
         try {
             eventually(() -> shell(0, "volume:restore lost --node edge-2 --dry-run"));
+            String path = "/volumes/lost/restore";
+            String shown = rest().post(path + "?dryRun=true", request)
+                    .required("fingerprint")
+                    .asText();
             shell(0, "volume:restore lost --node edge-2 -y");
+            replaced = Instant.now();
             write("two");
 
+            Rest.Response stale = rest().send("POST", path + "?plan=" + shown, Rest.json(request));
+            assertThat(stale.refusal()).as("%s", stale.body()).isEqualTo("plan-changed");
             assertThat(shell(REFUSED, "volume:restore lost -y")).contains("--snapshot");
             assertThat(shell(REFUSED, "volume:restore lost/data -y --node edge-1"))
                     .contains("--snapshot");
@@ -258,28 +278,41 @@ class VolumeCasesLongIT extends RowsScenario {
             site.powerOn(edge(3));
         }
 
-        assertThat(shell(0, "volume:restore lost -y --snapshot " + awaitLastSnapshot(old)))
-                .contains("Everything written to the current volume");
+        String replacement = volume();
+        assertThat(restoreReplaced(old)).as("the start of the loss").isBefore(replaced);
         assertThat(rows()).containsExactly("one", "late");
-    }
 
-    private String awaitLastSnapshot(String volume) {
-        List<String> names = new ArrayList<>();
-        eventually(() -> {
-            for (JsonNode row : rest().get("/volumes/snapshots").path("items")) {
-                if (row.path("volume").asText().equals(volume)
-                        && row.path("trigger").asText().equals("released")
-                        && !row.path("copies").isEmpty()) {
-                    names.add(row.path("name").asText());
-                }
-            }
-            assertThat(names).as("the last snapshot of %s", volume).isNotEmpty();
-        });
-        return names.get(0);
+        restoreReplaced(replacement);
+        assertThat(rows()).containsExactly("one", "two");
     }
 
     @Test
-    @Order(12)
+    @Order(13)
+    void aStuckRestoreAndTheRemovalThatWaitsForItCanBeCancelled() throws Exception {
+        begin("stuck", edge(3));
+        Map<String, String> request = Map.of("snapshot", snapshot(namespace));
+        write("two");
+        String volume = volume();
+        String restore;
+
+        setPodFinalizers("[\"example.com/hold\"]");
+        try {
+            restore = operation(rest().send("POST", "/volumes/stuck/restore", Rest.json(request)));
+            awaitReason(restore, "rows-0", "example.com/hold");
+            cancelRemovalWithoutVolumesModule(edge(3), "Restore stuck/data");
+            awaitReason(restore, "rows-0", "example.com/hold");
+            shell(0, "op:cancel " + restore + " -y");
+        } finally {
+            setPodFinalizers("null");
+        }
+
+        assertThat(awaitOperation(restore, "failed")).contains("Cancelled");
+        awaitRows("one", "two");
+        assertThat(volume()).isEqualTo(volume);
+    }
+
+    @Test
+    @Order(14)
     void aNodeLeavesOnlyWithoutItsVolumes() throws Exception {
         begin("leaving", edge(3));
         inPod("head -c 20000000 /dev/urandom >/data/big");
@@ -305,7 +338,7 @@ class VolumeCasesLongIT extends RowsScenario {
     }
 
     @Test
-    @Order(13)
+    @Order(15)
     void theDataOfADeletedClusterIsSnapshottedBackedUpAndAdopted() throws Exception {
         begin("adopted", edge(2));
         String volume = volume();
@@ -320,30 +353,5 @@ class VolumeCasesLongIT extends RowsScenario {
         deploy(namespace, edge(2));
         awaitRows("one");
         assertThat(volume()).isEqualTo(volume);
-    }
-
-    private Path backupFile() {
-        return site.lab().directory().resolve("site.age");
-    }
-
-    /** Activates a key if there is none, and returns the command that backs up the site. */
-    private String prepareBackup() throws Exception {
-        if (key == null) {
-            key = save("site.key", shell(edge(1), "site:backup-key"));
-            shell(0, "site:backup-key --activate", Files.readString(key));
-        }
-        cleanups.push(() -> Files.deleteIfExists(backupFile()));
-        return "site:backup -o " + backupFile();
-    }
-
-    /** Runs a command that needs no agent. */
-    private String readBackup(String verb, String arguments) throws IOException {
-        return shell(edge(1), "backup %s %s --key %s %s".formatted(verb, backupFile(), key, arguments));
-    }
-
-    private Path rowsInBackup() throws IOException {
-        Path rows = backupFile().resolveSibling(namespace + ".rows");
-        readBackup("extract", claim() + " /rows -o " + rows);
-        return rows;
     }
 }
