@@ -219,6 +219,7 @@ class HttpsListenerTest {
             first.setSoTimeout(20_000); // less than the idle timeout
 
             idle.fill(0, 1);
+            idle.fill(); // only other addresses can evict a connection during its grace period
 
             assertThat(first.getInputStream().read()).isEqualTo(-1);
         }
