@@ -70,20 +70,28 @@ record ContainerRuntime(NodePaths paths) {
 
     /**
      * Returns whether etcd was restored from a snapshot, or replaced by a rival's, after the containers were started.
-     * The first call, which must precede the start of the kubelet, records the current recovery.
+     * Otherwise records that they run under the current recovery. The first call must precede the start of the kubelet.
      *
      * @param directory exists for as long as the containers do
      */
     static boolean predatesRestore(Path directory, Optional<Recovery> recovery) throws IOException {
-        Path file = directory.resolve("recovery-epoch");
-        if (!Files.exists(file)) {
-            String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
-            AtomicFiles.replace(file, epoch.getBytes(StandardCharsets.US_ASCII));
+        Path file = directory.resolve("recovery-epochs");
+        long latest = recovery.map(Recovery::epoch).orElse(0L);
+        List<Long> epochs = new ArrayList<>(); // under which the containers have run, oldest first
+        if (Files.exists(file)) {
+            epochs.addAll(List.of(Json.MAPPER.readValue(Files.readAllBytes(file), Long[].class)));
         }
-        long started = Long.parseLong(Files.readString(file));
-        return recovery.filter(latest ->
-                        Epochs.replaces(latest.restoreEpoch(), started) || Epochs.areRivals(latest.epoch(), started))
-                .isPresent();
+        if (recovery.isPresent() && !epochs.isEmpty()) {
+            boolean restored = Epochs.replaces(recovery.get().restoreEpoch(), epochs.get(0));
+            if (restored || epochs.stream().anyMatch(epoch -> Epochs.areRivals(latest, epoch))) {
+                return true;
+            }
+        }
+        if (!epochs.contains(latest)) {
+            epochs.add(latest);
+            AtomicFiles.replace(file, Json.bytes(epochs));
+        }
+        return false;
     }
 
     Optional<String> problem() {

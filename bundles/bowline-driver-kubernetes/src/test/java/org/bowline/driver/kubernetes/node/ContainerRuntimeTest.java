@@ -47,6 +47,20 @@ class ContainerRuntimeTest {
         assertThat(ContainerRuntime.predatesRestore(third, onSecond)).isTrue();
     }
 
+    @Test
+    void containersThatKeptRunningThroughARecoveryAreOutdatedByItsRival(@TempDir Path directory) throws IOException {
+        TestCluster cluster = new TestCluster();
+        Optional<Recovery> own = Optional.of(cluster.recoverAlone(TestNodes.SECOND));
+        Optional<Recovery> rival = Optional.of(cluster.recoverAlone(TestNodes.THIRD));
+        assertThat(ContainerRuntime.predatesRestore(directory, Optional.empty()))
+                .isFalse();
+        assertThat(ContainerRuntime.predatesRestore(directory, own)).isFalse();
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(ContainerRuntime.predatesRestore(directory, rival)).isTrue();
+        }
+    }
+
     /** The host-local plug-in has written these files. */
     @Test
     void newPodsContinueAfterTheAddressesOfThePreviousOnes(@TempDir Path root) throws IOException {
