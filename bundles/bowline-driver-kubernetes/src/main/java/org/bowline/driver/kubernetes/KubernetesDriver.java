@@ -53,7 +53,6 @@ import org.bowline.driver.kubernetes.node.Bundles;
 import org.bowline.driver.kubernetes.node.HostChecks;
 import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.node.NodeHealth;
-import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
@@ -196,18 +195,16 @@ public final class KubernetesDriver implements RoleDriver {
         boolean broken = false;
         try {
             KubernetesBackupPart.completeRestore(host, group, spec, paths());
-            Optional<Recovery> recovery = recovery(spec);
             problem = local.reconcile(
                     spec,
-                    recovery,
-                    epoch -> recoveries.isUpToDate(assignment.cluster(), recovery, epoch),
+                    recoveries.state(assignment.cluster()),
                     registry.view().address());
         } catch (IOException e) {
             LOG.debug("The node is not running yet", e);
             broken = !(e instanceof NotReadyException);
             problem = Optional.of(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
         }
-        Object version = List.of(assignment.content(), recovery(spec));
+        Object version = List.of(assignment.content(), recoveries.latest(assignment.cluster()));
         return health.update(
                 version,
                 problem,
@@ -239,8 +236,9 @@ public final class KubernetesDriver implements RoleDriver {
 
     /** The node calls this during {@link #reconcile}, which holds the lock. */
     private void fence(long epoch) throws IOException {
-        boolean loaded =
-                cluster().filter(now -> recoveries.hasReached(now.id(), epoch)).isPresent();
+        boolean loaded = cluster()
+                .filter(now -> recoveries.state(now.id()).hasReached(epoch))
+                .isPresent();
         if (!loaded) { // the records of the volumes would be out of date too
             throw new NotReadyException("The agent is still loading the group's state");
         }
@@ -346,10 +344,6 @@ public final class KubernetesDriver implements RoleDriver {
         return clusters.get(Cluster.KEY)
                 .map(Entry::value)
                 .filter(now -> now.provider().driver().equals(NAME));
-    }
-
-    private Optional<Recovery> recovery(NodeSpec spec) {
-        return recoveries.latest(spec.assignment().cluster());
     }
 
     /** Like {@link #active}, but throws {@code USE_THE_LEADER} on a worker. */

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -90,12 +89,11 @@ final class EtcdMember {
      * Returns a problem if the group has forgotten this member's recovery. The member may have the newest data or the
      * only quorum, so it keeps running until an admin decides.
      *
-     * @param latest the group's recovery, which this member does not {@linkplain #needs need}
-     * @param loaded whether the group's state is recent enough to include the recovery with a given epoch
+     * @param group has no recovery that this member {@linkplain #needs needs}
      */
-    Optional<String> checkForgotten(Optional<Recovery> latest, LongPredicate loaded) {
+    Optional<String> checkForgotten(RecoveryState group) {
         long own = state.epoch();
-        if (own == 0 || own == latest.map(Recovery::epoch).orElse(0L) || !loaded.test(own)) {
+        if (own == 0 || own == group.epoch() || !group.hasReached(own)) {
             return Optional.empty();
         }
         return Optional.of("A takeover has forgotten this node's etcd recovery. On the node with the data to keep,"

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
@@ -113,16 +112,14 @@ public final class LocalNode {
     /**
      * Takes one step towards the desired state. Blocks while programs are unpacked or daemons are stopped.
      *
-     * @param loaded see {@link EtcdMember#checkForgotten}
      * @return the root cause if the node is not fully working yet
      * @throws NotReadyException if the node has to wait for another node
      */
-    public Optional<String> reconcile(NodeSpec spec, Optional<Recovery> recovery, LongPredicate loaded, String registry)
-            throws IOException {
+    public Optional<String> reconcile(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
         readiness = NodeReadiness.UNKNOWN;
         try {
             Optional<String> problem = step(spec, recovery, registry);
-            publish(spec, member.checkForgotten(recovery, loaded).orElse(problem.orElse("")));
+            publish(spec, member.checkForgotten(recovery).orElse(problem.orElse("")));
             return problem;
         } catch (IOException e) {
             etcdState = EtcdState.UNKNOWN;
@@ -141,7 +138,7 @@ public final class LocalNode {
         reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), problem));
     }
 
-    private Optional<String> step(NodeSpec spec, Optional<Recovery> recovery, String registry) throws IOException {
+    private Optional<String> step(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
         Lan lan = network.update(spec);
         restartAfterClockJump();
         if (spec.bootstraps()) {
@@ -154,10 +151,11 @@ public final class LocalNode {
         boolean containerd = daemon("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
         NodeHttpClient client = connect(spec);
-        if (spec.isControlPlane() && recovery.filter(member::needs).isPresent()) {
+        Optional<Recovery> due = recovery.latest().filter(member::needs);
+        if (spec.isControlPlane() && due.isPresent()) {
             connection.close();
             stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
-            member.recover(spec, recovery.get(), current, snapshots);
+            member.recover(spec, due.get(), current, snapshots);
         }
         Optional<String> noApi = spec.isControlPlane()
                 ? runControlPlane(spec, current, values)
@@ -170,7 +168,7 @@ public final class LocalNode {
             Files.delete(PodNetwork.RULES_FLUSHED);
         }
         // After a recovery, the kubelet and kube-proxy must discard what they have cached.
-        String epoch = recovery.map(Recovery::epoch).orElse(0L).toString();
+        String epoch = Long.toString(recovery.epoch());
         run(
                 "kubelet",
                 containerd && noApi.isEmpty(),
@@ -288,12 +286,12 @@ public final class LocalNode {
      * stopped only once the restored API responds, so that a restore that fails does not take the applications down. A
      * worker can still reach the old API for a moment.
      */
-    private void restartAfterRestore(NodeSpec spec, Optional<Recovery> recovery) throws IOException {
-        long epoch = recovery.map(Recovery::epoch).orElse(0L);
+    private void restartAfterRestore(NodeSpec spec, RecoveryState recovery) throws IOException {
+        long epoch = recovery.epoch();
         if (spec.isControlPlane()) {
             reports.publishEpoch(epoch);
         }
-        if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery)
+        if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery.latest())
                 && (spec.isControlPlane() || reports.snapshot().hasServed(spec, epoch))) {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);

@@ -12,6 +12,7 @@ import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 import org.bowline.driver.kubernetes.node.Epochs;
 import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.node.RecoveryState;
 
 /** The latest {@link Recovery} in the group's state. Thread-safe; only {@link #commit} blocks. */
 public final class RecoveryRequests {
@@ -30,9 +31,15 @@ public final class RecoveryRequests {
         return slice.get(KEY).map(Entry::value).filter(one -> one.cluster().equals(cluster));
     }
 
+    /** Returns what this host knows about the recoveries of the cluster with the given id. */
+    public RecoveryState state(String cluster) {
+        GroupView view = group.view();
+        return new RecoveryState(view, latest(cluster).orElse(null));
+    }
+
     /** Returns the epoch of the cluster's latest recovery, or 0 if it has had none. */
     long epoch(String cluster) {
-        return latest(cluster).map(Recovery::epoch).orElse(0L);
+        return state(cluster).epoch();
     }
 
     /**
@@ -49,16 +56,5 @@ public final class RecoveryRequests {
                 snapshot.isEmpty() ? latest(cluster).map(Recovery::restoreEpoch).orElse(0L) : epoch;
         Recovery recovery = new Recovery(cluster, epoch, view.self(), snapshot, restoreEpoch);
         group.commit(new Commit(List.of(slice.put(KEY, recovery)), List.of(unchanged), actor));
-    }
-
-    /** Returns whether this host's state includes a recovery, or a takeover that may have forgotten it. */
-    public boolean hasReached(String cluster, long epoch) {
-        GroupView view = group.view(); // its id and generation are known before its state
-        return view.hasState() && (epoch(cluster) >= epoch || !Epochs.isFrom(view, epoch));
-    }
-
-    /** Like {@link #hasReached}, but false if {@link #latest} has changed since the caller read it. */
-    public boolean isUpToDate(String cluster, Optional<Recovery> read, long epoch) {
-        return hasReached(cluster, epoch) && latest(cluster).equals(read);
     }
 }

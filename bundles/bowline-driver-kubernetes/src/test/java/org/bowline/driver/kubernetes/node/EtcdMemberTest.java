@@ -13,12 +13,12 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
@@ -207,17 +207,22 @@ class EtcdMemberTest {
 
     @Test
     void aForgottenRecoveryIsReportedOnceTheGroupsStateIsLoaded() throws IOException {
-        Optional<Recovery> older = Optional.of(new Recovery(TestCluster.ID, 6, SECOND.host(), "", 0));
-        assertThat(member().checkForgotten(older, epoch -> true))
+        GroupView group = cluster.group.view();
+        GroupView successor = cluster.takeOver(SECOND).view();
+        Recovery older = new Recovery(TestCluster.ID, Epochs.next(group, 0), SECOND.host(), "", 0);
+        Recovery own = new Recovery(TestCluster.ID, Epochs.next(group, older.epoch()), FIRST.host(), "", 0);
+        assertThat(member().checkForgotten(new RecoveryState(successor, older)))
                 .as("on a worker")
                 .isEmpty();
 
-        EtcdMember member = recover(KEEP);
+        EtcdMember member = recover(own);
 
-        assertThat(member.checkForgotten(Optional.of(KEEP), epoch -> true)).isEmpty();
-        assertThat(member.checkForgotten(older, epoch -> false)).isEmpty();
-        assertThat(member.checkForgotten(older, epoch -> true)).isPresent();
-        assertThat(member.checkForgotten(Optional.empty(), epoch -> true).orElseThrow())
+        assertThat(member.checkForgotten(new RecoveryState(successor, own))).isEmpty();
+        assertThat(member.checkForgotten(new RecoveryState(group, older)))
+                .as("while the log is replayed")
+                .isEmpty();
+        assertThat(member.checkForgotten(new RecoveryState(successor, older))).isPresent();
+        assertThat(member.checkForgotten(new RecoveryState(successor, null)).orElseThrow())
                 .contains("kubernetes:recover --snapshot");
     }
 

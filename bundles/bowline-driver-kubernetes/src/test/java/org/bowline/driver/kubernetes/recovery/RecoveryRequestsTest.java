@@ -11,7 +11,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.node.Epochs;
-import org.bowline.driver.kubernetes.node.Recovery;
+import org.bowline.driver.kubernetes.node.RecoveryState;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.Test;
@@ -24,25 +24,24 @@ class RecoveryRequestsTest {
         group.follow(cluster.group.invitation(SECOND.host()));
         RecoveryRequests requests = new RecoveryRequests(group);
         long forgotten = Epochs.next(group.view(), 0);
-        assertThat(requests.hasReached(TestCluster.ID, forgotten)).isFalse();
+        assertThat(requests.state(TestCluster.ID).hasReached(forgotten)).isFalse();
 
         group.loseLeader(Optional.of(Group.LEADER_LOST_TIMEOUT));
         group.takeOver(Actor.SYSTEM);
 
-        assertThat(requests.hasReached(TestCluster.ID, forgotten)).isTrue();
+        assertThat(requests.state(TestCluster.ID).hasReached(forgotten)).isTrue();
     }
 
     @Test
     void aRequestThatWasReadBeforeTheLogWasReplayedIsOutOfDate() throws IOException {
         RecoveryRequests requests = new RecoveryRequests(new TestCluster().group);
-        Optional<Recovery> early = requests.latest(TestCluster.ID);
+        RecoveryState early = requests.state(TestCluster.ID);
 
         requests.commit(TestCluster.ID, "", Actor.SYSTEM);
 
         long epoch = requests.epoch(TestCluster.ID);
-        assertThat(requests.isUpToDate(TestCluster.ID, early, epoch)).isFalse();
-        assertThat(requests.isUpToDate(TestCluster.ID, requests.latest(TestCluster.ID), epoch))
-                .isTrue();
+        assertThat(early.hasReached(epoch)).isFalse();
+        assertThat(requests.state(TestCluster.ID).hasReached(epoch)).isTrue();
     }
 
     @Test
@@ -52,7 +51,7 @@ class RecoveryRequestsTest {
 
         RecoveryRequests rival = new RecoveryRequests(cluster.takeOver(TestNodes.THIRD));
 
-        assertThat(rival.hasReached(TestCluster.ID, epoch)).isTrue();
+        assertThat(rival.state(TestCluster.ID).hasReached(epoch)).isTrue();
     }
 
     @Test
@@ -84,8 +83,8 @@ class RecoveryRequestsTest {
                 (self, method, arguments) ->
                         method.getName().equals("view") ? early : method.invoke(withoutRequest, arguments)));
 
-        assertThat(loading.hasReached(TestCluster.ID, epoch)).isFalse();
-        assertThat(new RecoveryRequests(group).hasReached(TestCluster.ID, epoch))
+        assertThat(loading.state(TestCluster.ID).hasReached(epoch)).isFalse();
+        assertThat(new RecoveryRequests(group).state(TestCluster.ID).hasReached(epoch))
                 .isTrue();
     }
 }
