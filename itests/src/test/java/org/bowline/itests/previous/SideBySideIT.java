@@ -62,7 +62,8 @@ class SideBySideIT {
 
     @BeforeAll
     static void threeHosts() throws Exception {
-        releases = new Releases(TestAgents.home(), files.resolve("releases"));
+        // A module of this release may need an API version that the previous release lacks.
+        releases = new Releases(PREVIOUS, files.resolve("releases"));
         before = new Site(PREVIOUS, TestAgents.fresh("previous"));
         today = TestAgents.site("today");
         alpha = trusting(before, "alpha");
@@ -130,7 +131,7 @@ class SideBySideIT {
 
     @Test
     @Order(4)
-    void aModuleOfBothReleasesRunsInOneGroupDuringARollout() throws Exception {
+    void aLeaderOfThePreviousReleaseUpdatesAModuleOnBothReleases() throws Exception {
         Rollouts rollouts = new Rollouts(alpha, ROLLOUT);
         String id = rollouts.start(rollouts.upload(releases.next(MODULE, NEXT, 1)));
         Site.await(
