@@ -16,7 +16,7 @@
     <exam.repository>${project.build.directory}/exam-repository</exam.repository>
     <bowline.home>${project.build.directory}/home/bowline-agent-${project.version}</bowline.home>
     <!-- Only the profiles browser and kubernetes compile these: they need a large library. -->
-    <tests.left.out>%regex[.*[/\\](browser[/\\].*|ApplicationsIT.*)]</tests.left.out>
+    <tests.left.out>%regex[.*[/\\](browser[/\\].*|ApplicationsIT.*|VolumeCasesLongIT.*)]</tests.left.out>
     <tests.slow>**/*SlowIT.java</tests.slow>
     <tests.long>**/*LongIT.java</tests.long>
     <tests.root>**/netns/*IT.java</tests.root>

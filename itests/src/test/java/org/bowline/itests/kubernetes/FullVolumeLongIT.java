@@ -62,6 +62,23 @@ class FullVolumeLongIT extends ApplicationScenario {
 
     @Test
     @Order(1)
+    void aVolumeThatNearlyFillsItsClaimIsReportedAndKeepsRunning() throws Exception {
+        List<String> before = containers("files");
+
+        inFilesPod("dd if=/dev/urandom of=/first/large bs=1k count=920"); // the claim requests 1 MiB
+
+        eventually(() -> assertThat(rest().get("/site-problems").toString())
+                .contains("The volume " + FILES + " uses about")
+                .doesNotContain("files/second uses"));
+        assertThat(containers("files")).isEqualTo(before);
+
+        inFilesPod("rm /first/large");
+
+        eventually(() -> assertThat(rest().get("/site-problems").toString()).doesNotContain(FILES + " uses"));
+    }
+
+    @Test
+    @Order(2)
     void preallocatingTheWholeDiskStopsOnlyThatApplication() throws Exception {
         guestbook("before");
         List<String> others = containers("files");
@@ -78,7 +95,7 @@ class FullVolumeLongIT extends ApplicationScenario {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void aWriterStaysStoppedAcrossAnAgentRestartUntilSpaceIsFree() throws Exception {
         List<String> others = containers("guestbook");
 
@@ -107,7 +124,7 @@ class FullVolumeLongIT extends ApplicationScenario {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aSnapshotThatNeedsTooLongAPauseFailsBeforeItPausesThePod() throws Exception {
         shell(edge(1), "site:config-set bowline.snapshots maxPauseSeconds=1 intervalMinutes=600 -y");
         inFilesPod(

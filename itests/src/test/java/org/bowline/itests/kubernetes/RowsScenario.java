@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bowline.itests.Agent;
+import org.bowline.itests.AgentFiles;
 import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +27,7 @@ abstract class RowsScenario extends ApplicationScenario {
 
     @BeforeAll
     void start() throws IOException {
-        site = TestAgents.kubernetesSite(3);
+        site = TestAgents.kubernetesSite(3, AgentFiles.hash(PASSWORD));
         bundle = site.upload(Inputs.bundle(Inputs.VERSION));
         site.upload(Inputs.busybox());
         createCluster(edge(2), edge(3));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
+import org.bowline.itests.browser.VolumesTour;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -150,6 +151,23 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
 
     @Test
     @Order(7)
+    void aVolumeIsMovedAndResetInABrowser() throws Exception {
+        begin("clicked", edge(2));
+
+        try (VolumesTour tour = new VolumesTour(edge(1), PASSWORD)) {
+            tour.move(claim(), "edge-3");
+            assertThat(site.volumeHost(claim())).isSameAs(edge(3));
+            assertThat(rows()).containsExactly("one");
+            String data = site.volumePath(claim());
+
+            tour.reset(claim());
+            assertThat(rows()).isEmpty();
+            assertThat(site.on(edge(3), "cat " + data + "/rows").lines()).containsExactly("one");
+        }
+    }
+
+    @Test
+    @Order(8)
     void aBusyVolumeMovesDespiteThePauseLimit() throws Exception {
         configure("maxPauseSeconds", 1);
         begin("busy", edge(1));
@@ -164,7 +182,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void anOutageOfClusterDnsIsReportedUntilItEnds() throws Exception {
         installVault();
         awaitVault("healthy");
@@ -183,7 +201,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void restoredDataGetsThePasswordThatItWasWrittenWith() throws Exception {
         installVault();
         write("one");
@@ -207,7 +225,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void ephemeralVolumesAreDeletedWithTheirPods() throws Exception {
         runScratchJob();
 
@@ -217,7 +235,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void claimsKeepTheirCurrentVolumesAfterAnEtcdRestore() throws Exception {
         begin("moved", edge(1));
         begin("restored", edge(2));
@@ -250,7 +268,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void aLostHostIsReplacedOnceAndItsLaterOfferNamesTheLoss() throws Exception {
         begin("lost", edge(3));
         Map<String, String> request = Map.of("snapshot", snapshot(namespace), "node", "edge-2");
@@ -287,7 +305,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(13)
+    @Order(14)
     void aStuckRestoreAndTheRemovalThatWaitsForItCanBeCancelled() throws Exception {
         begin("stuck", edge(3));
         Map<String, String> request = Map.of("snapshot", snapshot(namespace));
@@ -312,7 +330,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(14)
+    @Order(15)
     void aNodeLeavesOnlyWithoutItsVolumes() throws Exception {
         begin("leaving", edge(3));
         inPod("head -c 20000000 /dev/urandom >/data/big");
@@ -338,7 +356,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     }
 
     @Test
-    @Order(15)
+    @Order(16)
     void theDataOfADeletedClusterIsSnapshottedBackedUpAndAdopted() throws Exception {
         begin("adopted", edge(2));
         String volume = volume();
