@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A relay between a joining host and its leader. It forwards TLS records (RFC 8446, section 5.1) strictly one at a
  * time. It has no key, so it sees only what an eavesdropper would.
  */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
     private static final int HEAD = 5; // bytes: type, version, length
 
     private final ServerSocket port;
@@ -34,7 +34,7 @@ final class Relay implements AutoCloseable {
     private final Object wire = new Object();
 
     /** The direction of a record. */
-    enum Direction {
+    public enum Direction {
         TO_LEADER,
         TO_FOLLOWER
     }
@@ -45,15 +45,15 @@ final class Relay implements AutoCloseable {
      * @param connection the zero-based connection index
      * @param index the zero-based index of the record in that direction on that connection
      */
-    record Position(int connection, Direction way, int index) {}
+    public record Position(int connection, Direction way, int index) {}
 
     /** A record as received. */
-    record TlsRecord(Position spot, byte[] bytes) {
+    public record TlsRecord(Position spot, byte[] bytes) {
         /**
          * Returns a copy with one bit flipped. The header is left intact, because a wrong length would make the
          * receiver wait.
          */
-        byte[] flipped() {
+        public byte[] flipped() {
             byte[] flipped = bytes.clone();
             flipped[HEAD + (bytes.length - HEAD) / 2] ^= 1;
             return flipped;
@@ -66,7 +66,7 @@ final class Relay implements AutoCloseable {
     }
 
     /** Intercepts records. */
-    interface Attack {
+    public interface Attack {
         /** Returns the bytes to forward instead of the record. */
         byte[] before(TlsRecord sight) throws IOException;
 
@@ -97,12 +97,12 @@ final class Relay implements AutoCloseable {
     }
 
     /** All records so far, in arrival order. */
-    List<TlsRecord> seen() {
+    public List<TlsRecord> seen() {
         return List.copyOf(seen);
     }
 
     /** Whether a record has been seen at the position. */
-    boolean saw(Position spot) {
+    public boolean saw(Position spot) {
         return seen.stream().anyMatch(sight -> sight.spot().equals(spot));
     }
 
@@ -117,7 +117,7 @@ final class Relay implements AutoCloseable {
     }
 
     /** The position of the n-th record from the end, in one direction on one connection. */
-    Position last(int connection, Direction way, int but) {
+    public Position last(int connection, Direction way, int but) {
         int count =
                 (int) seen.stream().filter(s -> isOn(s.spot(), connection, way)).count();
         return new Position(connection, way, count - 1 - but);

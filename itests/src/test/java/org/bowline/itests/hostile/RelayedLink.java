@@ -12,7 +12,7 @@ import org.bowline.itests.Site;
  * takes longer, the failure is unrelated to the relay, so the link is retried. Each retry uses a new relay and token,
  * so that connection numbers start at 0 again.
  */
-final class RelayedLink implements AutoCloseable {
+public final class RelayedLink implements AutoCloseable {
     private final Agent leader;
     private final Agent follower;
     private final Tokens tokens;
@@ -20,11 +20,11 @@ final class RelayedLink implements AutoCloseable {
     private volatile Relay relay;
 
     /** The leader's token, redirected to another port. */
-    interface Tokens {
+    public interface Tokens {
         StolenToken at(int port) throws IOException;
     }
 
-    RelayedLink(Agent leader, Agent follower, Tokens tokens, Relay.Attack attack) throws IOException {
+    public RelayedLink(Agent leader, Agent follower, Tokens tokens, Relay.Attack attack) throws IOException {
         this.leader = leader;
         this.follower = follower;
         this.tokens = tokens;
@@ -32,27 +32,27 @@ final class RelayedLink implements AutoCloseable {
         this.relay = Relay.to(leader.files().tls(), attack);
     }
 
-    Relay relay() {
+    public Relay relay() {
         return relay;
     }
 
-    void begin() throws IOException {
+    public void begin() throws IOException {
         follower.rest().post("/link", Map.of("token", tokens.at(relay.port()).text()));
     }
 
-    void beginAnew() throws IOException {
+    public void beginAnew() throws IOException {
         relay.close();
         relay = Relay.to(leader.files().tls(), attack);
         begin();
     }
 
     /** Whether the link failed because the leader could not connect back to the host. */
-    boolean isMissed() throws IOException {
+    public boolean isMissed() throws IOException {
         return isMissed(last());
     }
 
     /** Runs the link and returns the refusal code, or an empty string on success. */
-    String outcome() throws IOException {
+    public String outcome() throws IOException {
         begin();
         JsonNode[] last = new JsonNode[1];
         Site.await("the link attempt finishes", Site.TIMEOUT, () -> {

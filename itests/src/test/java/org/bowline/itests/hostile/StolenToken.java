@@ -10,9 +10,9 @@ import java.util.Map;
 import org.bowline.base.json.Json;
 
 /** A pairing token that an attacker has seen, with methods to tamper with it. */
-record StolenToken(ObjectNode json) {
+public record StolenToken(ObjectNode json) {
 
-    static StolenToken of(String text) throws IOException {
+    public static StolenToken of(String text) throws IOException {
         return new StolenToken(
                 (ObjectNode) Json.MAPPER.readTree(Base64.getDecoder().decode(text)));
     }
@@ -40,7 +40,7 @@ record StolenToken(ObjectNode json) {
     }
 
     /** Returns a copy that points to another port. */
-    StolenToken at(int port) {
+    public StolenToken at(int port) {
         ObjectNode other = json.deepCopy();
         other.putObject("port").put("tls", port);
         return new StolenToken(other);

@@ -1,4 +1,4 @@
-package org.bowline.itests.hostile;
+package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.bowline.itests.Agent;
-import org.bowline.itests.Rest;
-import org.bowline.itests.Site;
-import org.bowline.itests.TestAgents;
+import org.bowline.itests.hostile.Relay;
 import org.bowline.itests.hostile.Relay.Direction;
 import org.bowline.itests.hostile.Relay.Position;
 import org.bowline.itests.hostile.Relay.TlsRecord;
+import org.bowline.itests.hostile.RelayedLink;
+import org.bowline.itests.hostile.StolenToken;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -31,6 +30,9 @@ import org.junit.jupiter.api.TestMethodOrder;
  * An interrupted link must not leave a half-linked member. The test cuts the power to either host right after a chosen
  * TLS record. By default, it covers each message from the proof onwards, because nothing is stored before then. With
  * {@code -Dkill.all=true}, it covers every record, including handshakes, which takes about 15 minutes.
+ *
+ * <p>The test mostly waits. Classes start in the order of their full names, so in a sub-package it would end last,
+ * alone.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KillLinkSlowIT {
