@@ -245,6 +245,35 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
     @Test
     @Order(10)
+    void aNodeRecoversAgainIfTheSeedIsLostBeforeItAdmitsAnyone() throws IOException {
+        site.powerOff(edge(2));
+        site.powerOff(edge(3));
+        recoverQuorum();
+        site.on(edge(1), "pkill -STOP -x etcd");
+        site.powerOn(edge(2));
+        eventually(() -> {
+            followHigherTakeover(List.of(edge(2)));
+            assertThat(edge(2).rest().get("/kubernetes").path("nodes"))
+                    .filteredOn(node -> node.path("name").asText().equals("edge-2"))
+                    .extracting(node -> node.path("etcd").asText())
+                    .containsExactly("no-quorum");
+            assertThat(site.on(edge(2), "pgrep -x etcd || true")).isEmpty();
+        });
+        site.powerOff(edge(1));
+
+        recoverQuorum();
+
+        assertThat(configMaps(edge(2))).contains("original");
+        site.powerOn(edge(1), edge(3));
+        eventually(() -> {
+            followHigherTakeover(controlPlane());
+            assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("healthy");
+        });
+        awaitWorking();
+    }
+
+    @Test
+    @Order(11)
     void twoNodesThatRecoveredSeparatelyEndUpWithOneEtcd() throws IOException {
         powerOffAll(); // a running host would pass the first takeover on to the second node
         for (Agent seed : List.of(edge(1), edge(2))) {
@@ -262,14 +291,18 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         awaitWorking();
     }
 
+    private static void followHigherTakeover(List<Agent> servers) throws IOException {
+        for (Agent server : servers) {
+            if (SiteOperator.allows(server, "/leader/yield")) {
+                server.rest().post("/leader/yield", Map.of());
+            }
+        }
+    }
+
     /** Follows the takeover that ranks higher, which can be either one. */
     private void awaitOneEtcd(List<Agent> servers) {
         eventually(() -> {
-            for (Agent server : servers) {
-                if (SiteOperator.allows(server, "/leader/yield")) {
-                    server.rest().post("/leader/yield", Map.of());
-                }
-            }
+            followHigherTakeover(servers);
             List<String> expected = configMaps(edge(1));
             assertThat(expected).filteredOn(name -> name.startsWith("on-")).hasSize(1);
             for (Agent server : servers) {

@@ -32,8 +32,14 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
      */
     public boolean quorumLost() {
         long alive = liveEtcdMembers();
-        boolean anyHasQuorum = spec.controlPlane().stream()
-                .anyMatch(node -> reports.of(node).etcd().hasQuorum());
-        return alive > 0 && 2 * alive <= spec.controlPlane().size() && !anyHasQuorum;
+        List<EtcdState> members = spec.controlPlane().stream()
+                .map(node -> reports.of(node).etcd())
+                .toList();
+        // A recovery stops the other members, and they do not start again if its seed is lost.
+        boolean stranded = members.contains(EtcdState.NO_QUORUM)
+                && spec.controlPlane().stream().anyMatch(lost::contains);
+        return (alive > 0 || stranded)
+                && 2 * alive <= members.size()
+                && members.stream().noneMatch(EtcdState::hasQuorum);
     }
 }

@@ -11,7 +11,7 @@ public enum EtcdState {
     /** The member is catching up, and does not vote yet. */
     @JsonProperty("learner")
     LEARNER,
-    /** The member is running, but knows no leader. */
+    /** The member knows no leader, or was stopped for a recovery and has not been admitted again. */
     @JsonProperty("no-quorum")
     NO_QUORUM,
     /** The member has raised an alarm, such as a full database, and refuses writes. */

@@ -122,7 +122,7 @@ public final class LocalNode {
             publish(spec, member.checkForgotten(recovery).orElse(problem.orElse("")));
             return problem;
         } catch (IOException e) {
-            etcdState = EtcdState.UNKNOWN;
+            etcdState = dueRecovery(spec, recovery).isPresent() ? EtcdState.NO_QUORUM : EtcdState.UNKNOWN;
             for (Daemon daemon : daemons.values()) {
                 daemon.checkAgain();
             }
@@ -151,8 +151,8 @@ public final class LocalNode {
         boolean containerd = daemon("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
         NodeHttpClient client = connect(spec);
-        Optional<Recovery> due = recovery.latest().filter(member::needs);
-        if (spec.isControlPlane() && due.isPresent()) {
+        Optional<Recovery> due = dueRecovery(spec, recovery);
+        if (due.isPresent()) {
             connection.close();
             stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
             member.recover(spec, due.get(), current, snapshots);
@@ -189,6 +189,10 @@ public final class LocalNode {
             FileTree.keepOnly(current.directory());
         }
         return problem;
+    }
+
+    private Optional<Recovery> dueRecovery(NodeSpec spec, RecoveryState recovery) {
+        return spec.isControlPlane() ? recovery.latest().filter(member::needs) : Optional.empty();
     }
 
     /** Unpacks the desired version. Before an upgrade replaces a working etcd, takes a snapshot. */
@@ -288,11 +292,13 @@ public final class LocalNode {
      */
     private void restartAfterRestore(NodeSpec spec, RecoveryState recovery) throws IOException {
         long epoch = recovery.epoch();
-        if (spec.isControlPlane()) {
+        // A takeover can bring back a recovery that this node does not repeat, and that changes nothing.
+        boolean serving = spec.isControlPlane() && member.isCurrent(epoch);
+        if (serving) {
             reports.publishEpoch(epoch);
         }
         if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery.latest())
-                && (spec.isControlPlane() || reports.snapshot().hasServed(spec, epoch))) {
+                && (spec.isControlPlane() ? serving : reports.snapshot().hasServed(spec, epoch))) {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);
             publish(spec, activity);

@@ -181,6 +181,22 @@ class StatusRulesTest {
     }
 
     @Test
+    void theQuorumIsLostIfTheStoppedMembersWaitForALostSeed() throws IOException {
+        NodeReports.Report stopped =
+                new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, "");
+        for (Peer node : List.of(FIRST, SECOND, THIRD)) {
+            cluster.reports(node).publish(stopped);
+        }
+        assertThat(status().quorumLost())
+                .as("while the seed restores a snapshot")
+                .isFalse();
+
+        cluster.powerOff(THIRD);
+
+        assertThat(status().quorumLost()).isTrue();
+    }
+
+    @Test
     void alarmsAndNodeConditionsAreProblems() throws IOException {
         cluster.report(SECOND, EtcdState.ALARM);
         objects.remove(2);
