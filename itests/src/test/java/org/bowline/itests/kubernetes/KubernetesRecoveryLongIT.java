@@ -260,6 +260,9 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
             assertThat(site.on(edge(2), "pgrep -x etcd || true")).isEmpty();
         });
         site.powerOff(edge(1));
+        // Until then, the seed's last report counts, and a plan would include no takeover.
+        eventually(() -> assertThat(rest().get("/leader").path("cannotTakeOver").isNull())
+                .isTrue());
 
         recoverQuorum();
 
