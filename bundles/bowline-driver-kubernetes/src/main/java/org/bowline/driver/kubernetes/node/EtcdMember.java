@@ -30,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>With data, it continues as the member that it was.
  *   <li>Without data, it creates the cluster if it is the first node, and otherwise joins as a learner.
- *   <li>After a {@link Recovery}, the seed becomes the only member, and the others set their data aside. The seed
- *       neither serves an API server nor admits a member until it has fenced the replaced volumes.
+ *   <li>After a {@link Recovery}, all members set their data aside, and the seed restores its database or a snapshot as
+ *       the only member. The seed neither serves an API server nor admits a member until it has fenced the replaced
+ *       volumes.
  * </ul>
  *
  * <p>Each step can be repeated after a crash. Confined to the reconcile thread, except for {@link #isCurrent}.
@@ -53,11 +54,10 @@ final class EtcdMember {
 
     /**
      * @param epoch the last recovery that was carried out
-     * @param forceNewCluster whether etcd still has to drop the other members
      * @param unfenced whether the recovered objects may still lead to replaced volumes
      * @param earlier the epochs that this member has left
      */
-    private record State(long epoch, boolean forceNewCluster, boolean unfenced, List<Long> earlier) {}
+    private record State(long epoch, boolean unfenced, List<Long> earlier) {}
 
     /** The file from which etcd reads its configuration when it starts. */
     interface ConfigFile {
@@ -72,7 +72,7 @@ final class EtcdMember {
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
-                .orElse(new State(0, false, false, List.of()));
+                .orElse(new State(0, false, List.of()));
     }
 
     boolean hasData() {
@@ -103,7 +103,7 @@ final class EtcdMember {
     /** Returns whether this member has completed exactly that recovery, and so may admit a node that knows of it. */
     boolean isCurrent(long epoch) {
         State now = state;
-        return now.epoch() == epoch && !now.forceNewCluster() && !now.unfenced();
+        return now.epoch() == epoch && !now.unfenced();
     }
 
     /**
@@ -113,47 +113,61 @@ final class EtcdMember {
      */
     void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots)
             throws IOException {
-        Path snapshot = snapshots.file(recovery.snapshot());
-        EtcdRules.Part part = EtcdRules.part(recovery, spec.self().host(), hasData(), Files.isRegularFile(snapshot));
-        if (part == EtcdRules.Part.REJOIN) {
-            String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
-            setAside(recovery);
-            write(spec, members, "existing", false);
-        } else if (part == EtcdRules.Part.RESTORE_SNAPSHOT) {
+        Path source = recovery.snapshot().isEmpty() ? database(recovery) : snapshots.file(recovery.snapshot());
+        boolean seeds = EtcdRules.seeds(recovery, spec.self().host(), Files.isRegularFile(source));
+        if (seeds) {
             Path restored = data.resolveSibling("etcd.restored");
             FileTree.delete(restored);
-            restore(spec, recovery, programs, snapshot, restored);
+            restore(spec, recovery, programs, source, restored);
             setAside(recovery);
             AtomicFiles.move(restored, data);
+        } else {
+            String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
+            setAside(recovery);
+            write(spec, members, "existing");
         }
         List<Long> earlier = new ArrayList<>(state.earlier());
         earlier.add(state.epoch());
-        save(new State(recovery.epoch(), part == EtcdRules.Part.KEEP_DATA, part != EtcdRules.Part.REJOIN, earlier));
+        save(new State(recovery.epoch(), seeds, earlier));
         joins.pauseFor(JOIN_RETRY);
-        LOG.warn(
-                "Recovering etcd: {}",
-                part == EtcdRules.Part.REJOIN ? "this node is joining again" : "this node is now the only member");
+        LOG.warn("Recovering etcd: {}", seeds ? "this node is now the only member" : "this node is joining again");
+    }
+
+    /** Returns the member's database, which an interrupted recovery may have set aside. The file may not exist. */
+    private Path database(Recovery recovery) {
+        return (hasData() ? data : aside(recovery, "")).resolve("member/snap/db");
+    }
+
+    private Path aside(Recovery recovery, String suffix) {
+        return data.resolveSibling("etcd.before-recovery-" + recovery.epoch() + suffix);
     }
 
     private void setAside(Recovery recovery) throws IOException {
-        String name = "etcd.before-recovery-" + recovery.epoch();
-        Path aside = data.resolveSibling(name);
+        Path aside = aside(recovery, "");
         for (int number = 2; Files.exists(aside); number++) {
-            aside = data.resolveSibling(name + "." + number);
+            aside = aside(recovery, "." + number);
         }
         if (Files.exists(data)) {
             AtomicFiles.move(data, aside);
         }
     }
 
-    private static void restore(NodeSpec spec, Recovery recovery, Bundles.Programs programs, Path snapshot, Path target)
+    /**
+     * Creates a cluster of one member from a snapshot or a database. etcd's {@code --force-new-cluster} is not an
+     * alternative: after a power cut, it drops log entries that the database has applied, so members that join by
+     * replaying the log get other data (etcd issue 14009).
+     */
+    private static void restore(NodeSpec spec, Recovery recovery, Bundles.Programs programs, Path source, Path target)
             throws IOException {
         String name = spec.self().name();
         String url = spec.etcdPeerUrl(spec.self());
-        List<Object> arguments = new ArrayList<>(List.of("snapshot", "restore", snapshot, "--data-dir=" + target));
+        List<Object> arguments = new ArrayList<>(List.of("snapshot", "restore", source, "--data-dir=" + target));
         arguments.addAll(List.of("--name=" + name, "--initial-cluster=" + name + "=" + url));
         arguments.add("--initial-advertise-peer-urls=" + url);
         arguments.add("--initial-cluster-token=" + recovery.cluster() + recovery.epoch());
+        if (recovery.snapshot().isEmpty()) {
+            arguments.add("--skip-hash-check"); // only a snapshot ends with a hash
+        }
         Path program = programs.directory()
                 .resolve(programs.manifest().programs().containsKey("etcdutl") ? "etcdutl" : "etcdctl");
         if (HostPrograms.run(program, "snapshot", "restore", "--help").contains("--bump-revision")) {
@@ -189,9 +203,6 @@ final class EtcdMember {
             } catch (NotReadyException e) {
                 LOG.debug("etcd cannot be promoted yet", e);
             }
-        } else if (now == EtcdState.LEADER && state.forceNewCluster()) {
-            write(spec, spec.self().name() + "=" + spec.etcdPeerUrl(spec.self()), "existing", false);
-            save(new State(state.epoch(), false, state.unfenced(), state.earlier()));
         }
         if (now.hasQuorum() && state.unfenced()) {
             try {
@@ -202,7 +213,7 @@ final class EtcdMember {
                         : "";
                 return Optional.of("the replaced volumes are not fenced yet. " + cause + e.getMessage());
             }
-            save(new State(state.epoch(), state.forceNewCluster(), false, state.earlier()));
+            save(new State(state.epoch(), false, state.earlier()));
         }
         return switch (now) {
             case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm
@@ -213,10 +224,6 @@ final class EtcdMember {
     }
 
     private void write(NodeSpec spec, String initialCluster, String initialState) throws IOException {
-        write(spec, initialCluster, initialState, state.forceNewCluster());
-    }
-
-    private void write(NodeSpec spec, String initialCluster, String initialState, boolean force) throws IOException {
         config.write(Templates.render(
                 "etcd.yaml",
                 Map.of(
@@ -233,9 +240,7 @@ final class EtcdMember {
                         "initialCluster",
                         initialCluster,
                         "initialState",
-                        initialState,
-                        "forceNewCluster",
-                        force)));
+                        initialState)));
     }
 
     private void save(State next) throws IOException {

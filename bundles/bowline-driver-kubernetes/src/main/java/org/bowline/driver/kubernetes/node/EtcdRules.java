@@ -17,16 +17,6 @@ final class EtcdRules {
         JOIN
     }
 
-    /** A member's part in a recovery. */
-    enum Part {
-        /** It keeps its data, and becomes the only member. */
-        KEEP_DATA,
-        /** It replaces its data with the snapshot, and becomes the only member. */
-        RESTORE_SNAPSHOT,
-        /** It sets its data aside, and joins the seed. */
-        REJOIN
-    }
-
     /** @param epoch the last recovery that the member has carried out, or 0 */
     static Start start(NodeSpec spec, boolean hasData, long epoch) {
         if (hasData) {
@@ -36,15 +26,12 @@ final class EtcdRules {
     }
 
     /**
-     * A seed that has since been removed and added again has neither data nor the snapshot, and joins like any node.
+     * Returns whether a member becomes the only member in a recovery, rather than joining again. A seed that has since
+     * been removed and added again has neither data nor the snapshot, and joins like any node.
+     *
+     * @param hasSource whether the member has the requested snapshot, or its own database if none was requested
      */
-    static Part part(Recovery recovery, HostId self, boolean hasData, boolean hasSnapshot) {
-        if (!recovery.seed().equals(self)) {
-            return Part.REJOIN;
-        }
-        if (recovery.snapshot().isEmpty()) {
-            return hasData ? Part.KEEP_DATA : Part.REJOIN;
-        }
-        return hasSnapshot ? Part.RESTORE_SNAPSHOT : Part.REJOIN;
+    static boolean seeds(Recovery recovery, HostId self, boolean hasSource) {
+        return recovery.seed().equals(self) && hasSource;
     }
 }

@@ -8,7 +8,6 @@ initial-advertise-peer-urls: ${peerUrl}
 initial-cluster: "${initialCluster}"
 initial-cluster-state: ${initialState}
 initial-cluster-token: ${cluster}
-force-new-cluster: ${forceNewCluster}
 # The next two are defaults of the command line, but not of the configuration file in every version.
 strict-reconfig-check: true
 enable-grpc-gateway: true

@@ -56,8 +56,8 @@ class EtcdMemberTest {
             #!/bin/sh -e
             if [ "$3" = --help ]; then echo --bump-revision; exit; fi
             target="${4#--data-dir=}"
-            mkdir "$target" "$target/member" "$target/member/wal"
-            grep -q intact "$3"
+            mkdir "$target" "$target/member" "$target/member/wal" "$target/member/snap"
+            grep intact "$3" >"$target/member/snap/db"
             echo "$@" >"$target/member/wal/log"
             """;
 
@@ -101,6 +101,8 @@ class EtcdMemberTest {
         log = Files.createDirectories(paths.node().resolve("etcd/member/wal")).resolve("log");
         logSetAside = paths.node().resolve("etcd.before-recovery-7/member/wal/log");
         Files.writeString(log, "original");
+        Files.writeString(
+                Files.createDirectory(paths.node().resolve("etcd/member/snap")).resolve("db"), "intact");
         Files.createDirectories(snapshots.file(""));
         Files.setPosixFilePermissions(
                 Files.writeString(root.resolve("etcdctl"), ETCDCTL), PosixFilePermissions.fromString("rwx------"));
@@ -131,7 +133,6 @@ class EtcdMemberTest {
 
     @AfterEach
     void close() throws IOException {
-
         for (LoopbackPeers agent : agents) {
             agent.close();
         }
@@ -150,24 +151,41 @@ class EtcdMemberTest {
     }
 
     @Test
-    void theSeedKeepsItsDataAndDropsTheOtherMembersOnlyUntilItLeads() throws IOException {
+    void theSeedRestoresItsOwnDatabaseAndKeepsTheOriginal() throws IOException {
         recover(KEEP).advance(spec, EtcdState.NO_QUORUM, fenced::add);
         member().configure(spec, daemon);
-        assertThat(config).contains("force-new-cluster: true", "state: existing");
+        assertThat(config).contains("state: existing");
         assertThat(member().needs(KEEP)).isFalse();
         assertThat(member().isCurrent(7)).isFalse();
 
         member().advance(spec, EtcdState.LEADER, fenced::add);
-        assertThat(config).contains("force-new-cluster: false");
         assertThat(List.of(6L, 7L, 8L)).filteredOn(member()::isCurrent).containsExactly(7L);
         assertThat(member().needs(new Recovery(TestCluster.ID, 6, SECOND.host(), "", 0)))
                 .isFalse();
-        assertThat(log).hasContent("original");
+        assertThat(log).content().contains("etcd/member/snap/db", "--skip-hash-check");
+        assertThat(logSetAside).hasContent("original");
+    }
+
+    @Test
+    void aSeedThatWasKilledAfterSettingItsDataAsideRestoresThatData() throws IOException {
+        Files.move(paths.node().resolve("etcd"), paths.node().resolve("etcd.before-recovery-7"));
+
+        recover(KEEP);
+
+        assertThat(log).content().contains("etcd.before-recovery-7/member/snap/db");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void aSeedWithoutTheRequestedDataJoinsLikeAnyNode() throws IOException {
+        recover(new Recovery(TestCluster.ID, 6, FIRST.host(), SNAPSHOT, 6));
+        recover(KEEP);
+
+        assertThat(requests).containsExactly("ADD_MEMBER 6", "ADD_MEMBER 7");
     }
 
     @Test
     void anotherNodeSetsItsDataAsideOnlyAfterItHasBeenAdmitted() throws IOException {
-        recover(new Recovery(TestCluster.ID, 6, FIRST.host(), "", 0));
         admits = false;
         assertThatThrownBy(() -> recover(REJOIN)).isInstanceOf(NotReadyException.class);
         assertThat(log).hasContent("original");
@@ -177,7 +195,7 @@ class EtcdMemberTest {
         recover(REJOIN).configure(spec, daemon);
         assertThat(log).doesNotExist();
         assertThat(logSetAside).hasContent("original");
-        assertThat(config).contains("admitted-members", "state: existing", "force-new-cluster: false");
+        assertThat(config).contains("admitted-members", "state: existing");
 
         member().advance(spec, EtcdState.LEARNER, fenced::add);
         assertThat(requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
@@ -199,8 +217,8 @@ class EtcdMemberTest {
 
         recover(rival);
 
-        assertThat(paths.node().resolve("etcd.before-recovery-" + rival.epoch() + "/member/wal/log"))
-                .hasContent("original");
+        assertThat(paths.node().resolve("etcd.before-recovery-" + rival.epoch() + "/member/snap/db"))
+                .hasContent("intact");
         assertThat(member().isCurrent(rival.epoch())).isTrue();
         assertThat(List.of(own, rival)).noneMatch(member()::needs);
     }
@@ -250,7 +268,8 @@ class EtcdMemberTest {
         recover(RESTORE);
         assertThat(log)
                 .content()
-                .contains(SNAPSHOT, "--bump-revision", "--mark-compacted", "token=" + TestCluster.ID + 7);
+                .contains(SNAPSHOT, "--bump-revision", "--mark-compacted", "token=" + TestCluster.ID + 7)
+                .doesNotContain("--skip-hash-check");
         assertThat(logSetAside).hasContent("original");
         assertFencesBeforeServing();
     }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
-import org.bowline.driver.kubernetes.node.EtcdRules.Part;
 import org.bowline.driver.kubernetes.node.EtcdRules.Start;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.junit.jupiter.api.Test;
@@ -33,14 +32,11 @@ class EtcdRulesTest {
 
     @Test
     void onlyASeedThatStillHasTheRequestedDataBecomesTheFirstMember() {
-        Recovery keep = new Recovery("c1", 1, FIRST.host(), "", 0);
-        Recovery restore = new Recovery("c1", 1, FIRST.host(), "000001-manual", 1);
+        Recovery recovery = new Recovery("c1", 1, FIRST.host(), "", 0);
 
-        assertThat(EtcdRules.part(keep, FIRST.host(), true, false)).isEqualTo(Part.KEEP_DATA);
-        assertThat(EtcdRules.part(keep, FIRST.host(), false, false)).isEqualTo(Part.REJOIN);
-        assertThat(EtcdRules.part(restore, FIRST.host(), false, true)).isEqualTo(Part.RESTORE_SNAPSHOT);
-        assertThat(EtcdRules.part(restore, FIRST.host(), true, false)).isEqualTo(Part.REJOIN);
-        assertThat(EtcdRules.part(restore, SECOND.host(), true, true)).isEqualTo(Part.REJOIN);
+        assertThat(EtcdRules.seeds(recovery, FIRST.host(), true)).isTrue();
+        assertThat(EtcdRules.seeds(recovery, FIRST.host(), false)).isFalse();
+        assertThat(EtcdRules.seeds(recovery, SECOND.host(), true)).isFalse();
     }
 
     @Test
