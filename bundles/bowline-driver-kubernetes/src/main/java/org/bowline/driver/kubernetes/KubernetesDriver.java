@@ -53,6 +53,7 @@ import org.bowline.driver.kubernetes.node.Bundles;
 import org.bowline.driver.kubernetes.node.HostChecks;
 import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.node.NodeHealth;
+import org.bowline.driver.kubernetes.node.RecoveryState;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
@@ -193,20 +194,19 @@ public final class KubernetesDriver implements RoleDriver {
         active.update(spec);
         Optional<String> problem;
         boolean broken = false;
+        long epoch = 0;
         try {
             KubernetesBackupPart.completeRestore(host, group, spec, paths());
-            problem = local.reconcile(
-                    spec,
-                    recoveries.state(assignment.cluster()),
-                    registry.view().address());
+            RecoveryState recovery = recoveries.state(assignment.cluster());
+            epoch = recovery.epoch();
+            problem = local.reconcile(spec, recovery, registry.view().address());
         } catch (IOException e) {
             LOG.debug("The node is not running yet", e);
             broken = !(e instanceof NotReadyException);
             problem = Optional.of(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
         }
-        Object version = List.of(assignment.content(), recoveries.latest(assignment.cluster()));
         return health.update(
-                version,
+                List.of(assignment.content(), epoch),
                 problem,
                 broken || local.isCrashing(),
                 spec.isControlPlane() ? Map.of("api", spec.publicApi()) : Map.of());

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.MountPoints;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
@@ -66,32 +65,6 @@ record ContainerRuntime(NodePaths paths) {
      */
     void releasePodAddresses() throws IOException {
         FileTree.deleteSiblings(paths.lastPodAddress());
-    }
-
-    /**
-     * Returns whether etcd was restored from a snapshot, or replaced by a rival's, after the containers were started.
-     * Otherwise records that they run under the current recovery. The first call must precede the start of the kubelet.
-     *
-     * @param directory exists for as long as the containers do
-     */
-    static boolean predatesRestore(Path directory, Optional<Recovery> recovery) throws IOException {
-        Path file = directory.resolve("recovery-epochs");
-        long latest = recovery.map(Recovery::epoch).orElse(0L);
-        List<Long> epochs = new ArrayList<>(); // under which the containers have run, oldest first
-        if (Files.exists(file)) {
-            epochs.addAll(List.of(Json.MAPPER.readValue(Files.readAllBytes(file), Long[].class)));
-        }
-        if (recovery.isPresent() && !epochs.isEmpty()) {
-            boolean restored = Epochs.replaces(recovery.get().restoreEpoch(), epochs.get(0));
-            if (restored || epochs.stream().anyMatch(epoch -> Epochs.areRivals(latest, epoch))) {
-                return true;
-            }
-        }
-        if (!epochs.contains(latest)) {
-            epochs.add(latest);
-            AtomicFiles.replace(file, Json.bytes(epochs));
-        }
-        return false;
     }
 
     Optional<String> problem() {

@@ -72,6 +72,7 @@ public final class LocalNode {
     private final EtcdMember member;
     private final EtcdSnapshots snapshots;
     private final ContainerRuntime runtime;
+    private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
     private final ApiConnection connection;
     private final StorageFence fence;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
@@ -151,14 +152,8 @@ public final class LocalNode {
         boolean containerd = daemon("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
         NodeHttpClient client = connect(spec);
-        Optional<Recovery> due = dueRecovery(spec, recovery);
-        if (due.isPresent()) {
-            connection.close();
-            stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
-            member.recover(spec, due.get(), current, snapshots);
-        }
         Optional<String> noApi = spec.isControlPlane()
-                ? runControlPlane(spec, current, values)
+                ? runControlPlane(spec, recovery, current, values)
                 : client.probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
         if (noApi.isEmpty()) {
             restartAfterRestore(spec, recovery);
@@ -231,8 +226,15 @@ public final class LocalNode {
         return Objects.requireNonNull(http);
     }
 
-    private Optional<String> runControlPlane(NodeSpec spec, Bundles.Programs current, Map<String, Object> values)
+    private Optional<String> runControlPlane(
+            NodeSpec spec, RecoveryState recovery, Bundles.Programs current, Map<String, Object> values)
             throws IOException {
+        Optional<Recovery> due = dueRecovery(spec, recovery);
+        if (due.isPresent()) {
+            connection.close();
+            stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
+            member.recover(spec, due.get(), current, snapshots);
+        }
         etcdState = EtcdState.UNKNOWN;
         member.configure(spec, daemon("etcd"));
         boolean stored = daemon("etcd").run(current, values, "", () -> {
@@ -242,6 +244,10 @@ public final class LocalNode {
         boolean served = run("kube-apiserver", stored, values, "", "/readyz");
         run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
         run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");
+        // A takeover can bring back a recovery that this node does not repeat, and that changes nothing.
+        if (served && member.isCurrent(recovery.epoch())) {
+            reports.publishEpoch(recovery.epoch());
+        }
         return firstProblem(List.of("etcd", "kube-apiserver"));
     }
 
@@ -292,13 +298,11 @@ public final class LocalNode {
      */
     private void restartAfterRestore(NodeSpec spec, RecoveryState recovery) throws IOException {
         long epoch = recovery.epoch();
-        // A takeover can bring back a recovery that this node does not repeat, and that changes nothing.
-        boolean serving = spec.isControlPlane() && member.isCurrent(epoch);
-        if (serving) {
-            reports.publishEpoch(epoch);
-        }
-        if (ContainerRuntime.predatesRestore(NodePaths.RUNTIME, recovery.latest())
-                && (spec.isControlPlane() ? serving : reports.snapshot().hasServed(spec, epoch))) {
+        if (!containerEpochs.predate(recovery)) {
+            containerEpochs.add(epoch);
+        } else if (spec.isControlPlane()
+                ? member.isCurrent(epoch)
+                : reports.snapshot().hasServed(spec, epoch)) {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);
             publish(spec, activity);

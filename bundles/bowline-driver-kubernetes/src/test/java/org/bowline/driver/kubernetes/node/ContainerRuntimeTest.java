@@ -7,60 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.Templates;
-import org.bowline.driver.kubernetes.model.TestCluster;
-import org.bowline.driver.kubernetes.model.TestNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ContainerRuntimeTest {
-    @Test
-    void onlyContainersFromBeforeARestoreAreOutdated(@TempDir Path before, @TempDir Path after) throws IOException {
-        Optional<Recovery> quorum = Optional.of(new Recovery("edge", 1, TestNodes.FIRST.host(), "", 0));
-        Optional<Recovery> restore = Optional.of(new Recovery("edge", 2, TestNodes.FIRST.host(), "000001-manual", 2));
-        assertThat(ContainerRuntime.predatesRestore(before, Optional.empty())).isFalse();
-        assertThat(ContainerRuntime.predatesRestore(before, quorum)).isFalse();
-
-        for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(ContainerRuntime.predatesRestore(before, restore)).isTrue();
-            assertThat(ContainerRuntime.predatesRestore(after, restore)).isFalse();
-        }
-
-        Optional<Recovery> later = Optional.of(new Recovery("edge", 3, TestNodes.FIRST.host(), "", 2));
-        assertThat(ContainerRuntime.predatesRestore(before, later)).isTrue();
-        assertThat(ContainerRuntime.predatesRestore(after, later)).isFalse();
-    }
-
-    @Test
-    void containersFromARivalRecoveryAreOutdated(@TempDir Path second, @TempDir Path third) throws IOException {
-        TestCluster cluster = new TestCluster();
-        Optional<Recovery> onSecond = Optional.of(cluster.recoverAlone(TestNodes.SECOND));
-        Optional<Recovery> onThird = Optional.of(cluster.recoverAlone(TestNodes.THIRD));
-        assertThat(ContainerRuntime.predatesRestore(second, onSecond)).isFalse();
-        assertThat(ContainerRuntime.predatesRestore(third, onThird)).isFalse();
-
-        assertThat(ContainerRuntime.predatesRestore(second, onThird)).isTrue();
-        assertThat(ContainerRuntime.predatesRestore(third, onSecond)).isTrue();
-    }
-
-    @Test
-    void containersThatKeptRunningThroughARecoveryAreOutdatedByItsRival(@TempDir Path directory) throws IOException {
-        TestCluster cluster = new TestCluster();
-        Optional<Recovery> own = Optional.of(cluster.recoverAlone(TestNodes.SECOND));
-        Optional<Recovery> rival = Optional.of(cluster.recoverAlone(TestNodes.THIRD));
-        assertThat(ContainerRuntime.predatesRestore(directory, Optional.empty()))
-                .isFalse();
-        assertThat(ContainerRuntime.predatesRestore(directory, own)).isFalse();
-
-        for (int attempt = 0; attempt < 2; attempt++) {
-            assertThat(ContainerRuntime.predatesRestore(directory, rival)).isTrue();
-        }
-    }
-
     /** The host-local plug-in has written these files. */
     @Test
     void newPodsContinueAfterTheAddressesOfThePreviousOnes(@TempDir Path root) throws IOException {
