@@ -27,19 +27,25 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
                 .count();
     }
 
+    /** Returns whether the etcd member of any reachable node has a quorum. */
+    public boolean hasQuorum() {
+        return reachableMembers().stream().anyMatch(EtcdState::hasQuorum);
+    }
+
     /**
      * Returns whether etcd has no quorum because too few members are left, and not because of an election or a restart.
+     * A recovery stops all members but its seed, so none may be left if the seed is lost or cannot restore its data.
      */
     public boolean quorumLost() {
         long alive = liveEtcdMembers();
-        List<EtcdState> members = spec.controlPlane().stream()
+        boolean stopped = Set.copyOf(reachableMembers()).equals(Set.of(EtcdState.NO_QUORUM));
+        return (alive > 0 || stopped) && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
+    }
+
+    private List<EtcdState> reachableMembers() {
+        return spec.controlPlane().stream()
+                .filter(reports::isReachable)
                 .map(node -> reports.of(node).etcd())
                 .toList();
-        // A recovery stops the other members, and they do not start again if its seed is lost.
-        boolean stranded = members.contains(EtcdState.NO_QUORUM)
-                && spec.controlPlane().stream().anyMatch(lost::contains);
-        return (alive > 0 || stranded)
-                && 2 * alive <= members.size()
-                && members.stream().noneMatch(EtcdState::hasQuorum);
     }
 }

@@ -155,7 +155,7 @@ public final class StatusRules {
         if (hosts.quorumLost()) {
             problems.add(
                     new Reason(
-                            "etcd has no quorum: only %d of its %d members can be reached"
+                            "etcd has no quorum: only %d of its %d members are running and reachable"
                                     .formatted(
                                             hosts.liveEtcdMembers(),
                                             spec.controlPlane().size()),

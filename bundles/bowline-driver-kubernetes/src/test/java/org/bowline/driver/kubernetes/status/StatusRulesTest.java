@@ -181,19 +181,19 @@ class StatusRulesTest {
     }
 
     @Test
-    void theQuorumIsLostIfTheStoppedMembersWaitForALostSeed() throws IOException {
+    void theQuorumIsLostIfAllReachableMembersAreStoppedByARecovery() throws IOException {
         NodeReports.Report stopped =
                 new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, "");
         for (Peer node : List.of(FIRST, SECOND, THIRD)) {
             cluster.reports(node).publish(stopped);
         }
-        assertThat(status().quorumLost())
-                .as("while the seed restores a snapshot")
-                .isFalse();
+        assertThat(status().quorumLost()).as("if the seed's restore fails").isTrue();
 
         cluster.powerOff(THIRD);
+        assertThat(status().quorumLost()).as("if the seed is lost").isTrue();
 
-        assertThat(status().quorumLost()).isTrue();
+        cluster.reports(SECOND).publish(NodeReports.Report.NONE);
+        assertThat(status().quorumLost()).as("while the seed's agent starts").isFalse();
     }
 
     @Test
