@@ -294,6 +294,31 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         awaitWorking();
     }
 
+    @Test
+    @Order(12)
+    void oldMembersThatReturnTogetherStartNothingUntilTheyFollow() throws IOException {
+        List<Agent> returning = List.of(edge(2), edge(3));
+        powerOffAll(); // with a worker on its side, the takeover would need no decision
+        site.powerOn(edge(1));
+        recoverQuorum();
+
+        site.powerOn(edge(2), edge(3));
+
+        for (Agent server : returning) {
+            eventually(() -> assertThat(server.rest().get("/kubernetes").path("nodes"))
+                    .filteredOn(node -> node.path("name").asText().equals(server.name()))
+                    .extracting(node -> node.path("etcd").asText())
+                    .containsAnyOf("leader", "follower"));
+            assertThat(server.rest().get("/kubernetes").path("problems").toString())
+                    .contains("link:follow");
+            assertThat(site.on(server, "ps -e -o comm=")).contains("etcd").doesNotContain("kube-apiserver", "kubelet");
+        }
+
+        awaitOneEtcd(controlPlane());
+        site.powerOn(edge(4), edge(5));
+        awaitWorking();
+    }
+
     private static void followHigherTakeover(List<Agent> servers) throws IOException {
         for (Agent server : servers) {
             if (SiteOperator.allows(server, "/leader/yield")) {

@@ -18,7 +18,7 @@ final class ContainerEpochs {
     }
 
     /** Returns whether etcd was restored from a snapshot, or replaced by a rival's, after the containers started. */
-    boolean predate(RecoveryState recovery) throws IOException {
+    boolean startedBeforeRestore(RecoveryState recovery) throws IOException {
         List<Long> epochs = read();
         if (recovery.latest().isEmpty() || epochs.isEmpty()) {
             return false;

@@ -35,13 +35,17 @@ import org.slf4j.LoggerFactory;
  *       volumes.
  * </ul>
  *
- * <p>Each step can be repeated after a crash. Confined to the reconcile thread, except for {@link #isCurrent}.
+ * <p>Each step can be repeated after a crash. Confined to the reconcile thread, except for {@link #isCurrent} and
+ * {@link #hasCompleteData}.
  */
 final class EtcdMember {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdMember.class);
     private static final Duration JOIN_RETRY = Duration.ofSeconds(10);
 
-    /** Far more revisions than a cluster writes between two snapshots, so that clients discard their caches. */
+    /**
+     * Far more revisions than a cluster writes between two snapshots, so that clients discard their caches. The
+     * revision can still go back if the restored data predates an earlier recovery.
+     */
     private static final long REVISION_BUMP = 1_000_000_000;
 
     private final NodePaths paths;
@@ -54,10 +58,11 @@ final class EtcdMember {
 
     /**
      * @param epoch the last recovery that was carried out
+     * @param joining whether the member has been admitted, but may not have received the cluster's data yet
      * @param unfenced whether the recovered objects may still lead to replaced volumes
      * @param earlier the epochs that this member has left
      */
-    private record State(long epoch, boolean unfenced, List<Long> earlier) {}
+    private record State(long epoch, boolean joining, boolean unfenced, List<Long> earlier) {}
 
     /** The file from which etcd reads its configuration when it starts. */
     interface ConfigFile {
@@ -72,11 +77,18 @@ final class EtcdMember {
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
-                .orElse(new State(0, false, List.of()));
+                .orElse(new State(0, false, false, List.of()));
     }
 
-    boolean hasData() {
+    private boolean hasData() {
         return Files.isDirectory(data.resolve("member/wal"));
+    }
+
+    /**
+     * Returns whether the member can be a seed. One that is joining has a log and a database, but both may be empty.
+     */
+    boolean hasCompleteData() {
+        return hasData() && !state.joining();
     }
 
     /** A takeover can bring an earlier recovery back. Its seed would create a second etcd by repeating it. */
@@ -114,13 +126,18 @@ final class EtcdMember {
     void recover(NodeSpec spec, Recovery recovery, Bundles.Programs programs, EtcdSnapshots snapshots)
             throws IOException {
         Path source = recovery.snapshot().isEmpty() ? database(recovery) : snapshots.file(recovery.snapshot());
-        boolean seeds = EtcdRules.seeds(recovery, spec.self().host(), Files.isRegularFile(source));
-        if (seeds) {
-            Path restored = data.resolveSibling("etcd.restored");
-            FileTree.delete(restored);
-            restore(spec, recovery, programs, source, restored);
-            setAside(recovery);
-            AtomicFiles.move(restored, data);
+        boolean seed =
+                EtcdRules.becomesSeed(recovery, spec.self().host(), Files.isRegularFile(source), state.joining());
+        Path restored = data.resolveSibling("etcd.restored");
+        FileTree.delete(restored);
+        if (seed) {
+            try {
+                restore(spec, recovery, programs, source, restored);
+                setAside(recovery);
+                AtomicFiles.move(restored, data);
+            } finally {
+                FileTree.delete(restored); // a failed attempt may have filled the disk
+            }
         } else {
             String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
             setAside(recovery);
@@ -128,9 +145,9 @@ final class EtcdMember {
         }
         List<Long> earlier = new ArrayList<>(state.earlier());
         earlier.add(state.epoch());
-        save(new State(recovery.epoch(), seeds, earlier));
+        save(new State(recovery.epoch(), !seed, seed, earlier));
         joins.pauseFor(JOIN_RETRY);
-        LOG.warn("Recovering etcd: {}", seeds ? "this node is now the only member" : "this node is joining again");
+        LOG.warn("Recovering etcd: {}", seed ? "this node is now the only member" : "this node is joining again");
     }
 
     /** Returns the member's database, which an interrupted recovery may have set aside. The file may not exist. */
@@ -190,7 +207,9 @@ final class EtcdMember {
             write(spec, self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            write(spec, controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class), "existing");
+            String members = controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class);
+            save(new State(state.epoch(), true, state.unfenced(), state.earlier()));
+            write(spec, members, "existing");
             joins.pauseFor(JOIN_RETRY);
         }
     }
@@ -204,6 +223,9 @@ final class EtcdMember {
                 LOG.debug("etcd cannot be promoted yet", e);
             }
         }
+        if (now.hasQuorum() && state.joining()) {
+            save(new State(state.epoch(), false, state.unfenced(), state.earlier()));
+        }
         if (now.hasQuorum() && state.unfenced()) {
             try {
                 fence.apply(state.epoch());
@@ -213,7 +235,7 @@ final class EtcdMember {
                         : "";
                 return Optional.of("the replaced volumes are not fenced yet. " + cause + e.getMessage());
             }
-            save(new State(state.epoch(), false, state.earlier()));
+            save(new State(state.epoch(), false, false, state.earlier()));
         }
         return switch (now) {
             case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm

@@ -30,8 +30,10 @@ final class EtcdRules {
      * been removed and added again has neither data nor the snapshot, and joins like any node.
      *
      * @param hasSource whether the member has the requested snapshot, or its own database if none was requested
+     * @param joining whether the member's own database may be incomplete
      */
-    static boolean seeds(Recovery recovery, HostId self, boolean hasSource) {
-        return recovery.seed().equals(self) && hasSource;
+    static boolean becomesSeed(Recovery recovery, HostId self, boolean hasSource, boolean joining) {
+        boolean incomplete = joining && recovery.snapshot().isEmpty();
+        return recovery.seed().equals(self) && hasSource && !incomplete;
     }
 }

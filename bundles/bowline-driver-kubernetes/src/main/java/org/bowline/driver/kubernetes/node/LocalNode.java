@@ -2,7 +2,6 @@ package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +60,6 @@ public final class LocalNode {
             "containerd",
             "kubelet",
             "kube-proxy");
-
-    private static final long CLOCK_JUMP = 60; // seconds; the API server rejects tokens from further in the future
 
     private final NodePaths paths;
     private final Bundles bundles;
@@ -123,6 +120,7 @@ public final class LocalNode {
             publish(spec, member.checkForgotten(recovery).orElse(problem.orElse("")));
             return problem;
         } catch (IOException e) {
+            // ClusterHosts.quorumLost recognises the members that a recovery has stopped by this state.
             etcdState = dueRecovery(spec, recovery).isPresent() ? EtcdState.NO_QUORUM : EtcdState.UNKNOWN;
             for (Daemon daemon : daemons.values()) {
                 daemon.checkAgain();
@@ -241,14 +239,15 @@ public final class LocalNode {
             etcdState = etcd().state();
             return member.advance(spec, etcdState, fence);
         });
-        boolean served = run("kube-apiserver", stored, values, "", "/readyz");
+        Optional<String> superseded = recovery.checkSuperseded();
+        boolean served = run("kube-apiserver", stored && superseded.isEmpty(), values, "", "/readyz");
         run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
         run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");
-        // A takeover can bring back a recovery that this node does not repeat, and that changes nothing.
+        // A takeover can bring back a recovery that this node skips. The workers must not restart for that one.
         if (served && member.isCurrent(recovery.epoch())) {
             reports.publishEpoch(recovery.epoch());
         }
-        return firstProblem(List.of("etcd", "kube-apiserver"));
+        return superseded.or(() -> firstProblem(List.of("etcd", "kube-apiserver")));
     }
 
     private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)
@@ -274,21 +273,15 @@ public final class LocalNode {
      * containers are restarted too; see {@link ContainerRuntime#prepare}.
      */
     private void restartAfterClockJump() throws IOException {
-        long uptime = (long) Double.parseDouble(
-                Files.readAllLines(Path.of("/proc/uptime")).get(0).split(" ")[0]);
-        long bootTime = Instant.now().getEpochSecond() - uptime;
-        Path file = NodePaths.CONFIG.resolve("boot-time");
-        long jump = Files.exists(file) ? bootTime - Long.parseLong(Files.readString(file)) : 0;
-        if (Math.abs(jump) > CLOCK_JUMP) {
-            LOG.warn("The clock has jumped by {} s; restarting Kubernetes on this node", jump);
-            if (jump < 0) {
+        BootTime bootTime = BootTime.measure();
+        if (bootTime.hasJumped()) {
+            LOG.warn("The clock has jumped by {} s; restarting Kubernetes on this node", bootTime.jump());
+            if (bootTime.jump() < 0) {
                 stopContainers();
             }
             stopDaemons(DAEMONS.subList(1, DAEMONS.size()));
         }
-        if (!Files.exists(file) || Math.abs(jump) > CLOCK_JUMP) {
-            NodePaths.writeConfig("boot-time", Long.toString(bootTime));
-        }
+        bootTime.record();
     }
 
     /**
@@ -298,11 +291,14 @@ public final class LocalNode {
      */
     private void restartAfterRestore(NodeSpec spec, RecoveryState recovery) throws IOException {
         long epoch = recovery.epoch();
-        if (!containerEpochs.predate(recovery)) {
+        if (!containerEpochs.startedBeforeRestore(recovery)) {
             containerEpochs.add(epoch);
-        } else if (spec.isControlPlane()
+            return;
+        }
+        boolean restoredApiResponds = spec.isControlPlane()
                 ? member.isCurrent(epoch)
-                : reports.snapshot().hasServed(spec, epoch)) {
+                : reports.snapshot().hasServed(spec, epoch);
+        if (restoredApiResponds) {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);
             publish(spec, activity);
@@ -389,7 +385,7 @@ public final class LocalNode {
     }
 
     public boolean hasEtcdData() {
-        return member.hasData();
+        return member.hasCompleteData();
     }
 
     /** Returns whether this node's etcd has completed the recovery. */

@@ -25,6 +25,17 @@ public final class RecoveryState {
         return latest == null ? 0 : latest.epoch();
     }
 
+    /**
+     * Returns a problem if another host took over while this one was down. That host may have recovered etcd and
+     * replaced volumes, while the members that return still form their old quorum and would start the old pods.
+     */
+    public Optional<String> checkSuperseded() {
+        return group.challenge()
+                .map(
+                        takeover -> group.name(takeover.by())
+                                + " has taken over, so this node's etcd may be outdated. To start Kubernetes, run link:follow on this node, or see link:status for other choices");
+    }
+
     /** Returns whether the state includes a recovery, or a takeover that may have forgotten it. */
     public boolean hasReached(long epoch) {
         // The group's id and generation are known before its state.

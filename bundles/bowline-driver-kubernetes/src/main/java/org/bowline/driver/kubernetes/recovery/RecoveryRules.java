@@ -56,8 +56,9 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                                     + " has missed a move or a restore of a volume, its claim may be unavailable or return to the earlier volume. Check volume:list afterwards");
         }
         if (job.snapshot().isEmpty()) {
-            plan.change("", "etcd continues with the data on " + name)
-                    .warning("Changes that had not reached " + name + " are lost")
+            plan.change("", "etcd continues with a copy of the data on " + name)
+                    .warning("Changes that " + name
+                            + " has not applied are lost, including all from the time that it was offline")
                     .warning("Volumes on lost hosts stay unavailable until the host returns or you use volume:restore")
                     .warning("Afterwards, replace or remove the nodes that are lost for good");
         } else {
@@ -106,7 +107,11 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         ClusterHosts hosts = seed.hosts();
         if (snapshot.isEmpty()) {
             if (!seed.hasEtcdData()) {
-                return Optional.of(new Reason(REFUSED, name + " has no etcd data"));
+                return Optional.of(
+                        new Reason(
+                                REFUSED,
+                                name
+                                        + " has no complete copy of etcd's data. Recover on another node, or restore one of kubernetes:snapshots"));
             }
             if (!hosts.quorumLost()) {
                 return Optional.of(
@@ -142,8 +147,10 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             return Optional.of("The cluster was deleted");
         }
         if (job.snapshot().isEmpty()) {
-            boolean hasQuorum = seed.hosts().reports().of(spec.self()).etcd().hasQuorum();
-            return hasQuorum ? Optional.of("etcd has a quorum again") : Optional.empty();
+            if (seed.hosts().hasQuorum()) {
+                return Optional.of("etcd has a quorum again");
+            }
+            return seed.hasEtcdData() ? Optional.empty() : Optional.of("This node has no complete copy of etcd's data");
         }
         boolean exists = seed.snapshots().containsKey(job.snapshot());
         return exists ? Optional.empty() : Optional.of("The snapshot " + job.snapshot() + " no longer exists");

@@ -13,6 +13,7 @@ import org.bowline.driver.kubernetes.model.ClusterHosts;
  */
 public interface Seed {
     /**
+     * @param hasEtcdData false while this node is still receiving etcd's data
      * @param snapshots when each etcd snapshot on this node was taken, by name
      * @param storage empty unless the volumes module is running on this node
      */

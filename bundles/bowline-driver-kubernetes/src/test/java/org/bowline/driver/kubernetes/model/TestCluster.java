@@ -81,6 +81,10 @@ public final class TestCluster {
         board.reachable(node.host(), false);
     }
 
+    public void restartAgent(Peer node) {
+        board.reachable(node.host(), true);
+    }
+
     public void powerOff(Peer node) {
         stopAgent(node);
         lost.add(node);

@@ -39,13 +39,13 @@ class ContainerEpochsTest {
         RecoveryState restore = after(new Recovery("edge", 2, FIRST.host(), "000001-manual", 2));
         RecoveryState later = after(new Recovery("edge", 3, FIRST.host(), "", 2));
 
-        assertThat(ranUnder(0).predate(after(null))).isFalse();
-        assertThat(ranUnder(0).predate(quorum)).isFalse();
-        assertThat(ranUnder().predate(restore)).isFalse();
-        assertThat(ranUnder(0, 1).predate(restore)).isTrue();
-        assertThat(ranUnder(2).predate(restore)).isFalse();
-        assertThat(ranUnder(0, 1).predate(later)).isTrue();
-        assertThat(ranUnder(2).predate(later)).isFalse();
+        assertThat(ranUnder(0).startedBeforeRestore(after(null))).isFalse();
+        assertThat(ranUnder(0).startedBeforeRestore(quorum)).isFalse();
+        assertThat(ranUnder().startedBeforeRestore(restore)).isFalse();
+        assertThat(ranUnder(0, 1).startedBeforeRestore(restore)).isTrue();
+        assertThat(ranUnder(2).startedBeforeRestore(restore)).isFalse();
+        assertThat(ranUnder(0, 1).startedBeforeRestore(later)).isTrue();
+        assertThat(ranUnder(2).startedBeforeRestore(later)).isFalse();
     }
 
     @Test
@@ -53,8 +53,11 @@ class ContainerEpochsTest {
         Recovery onSecond = cluster.recoverAlone(SECOND);
         Recovery onThird = cluster.recoverAlone(THIRD);
 
-        assertThat(ranUnder(0, onSecond.epoch()).predate(after(onSecond))).isFalse();
-        assertThat(ranUnder(0, onSecond.epoch()).predate(after(onThird))).isTrue();
-        assertThat(ranUnder(onThird.epoch()).predate(after(onSecond))).isTrue();
+        assertThat(ranUnder(0, onSecond.epoch()).startedBeforeRestore(after(onSecond)))
+                .isFalse();
+        assertThat(ranUnder(0, onSecond.epoch()).startedBeforeRestore(after(onThird)))
+                .isTrue();
+        assertThat(ranUnder(onThird.epoch()).startedBeforeRestore(after(onSecond)))
+                .isTrue();
     }
 }

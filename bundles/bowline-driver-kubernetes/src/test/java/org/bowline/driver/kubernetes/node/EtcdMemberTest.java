@@ -98,16 +98,23 @@ class EtcdMemberTest {
     EtcdMemberTest(@TempDir Path root) throws IOException {
         paths = new NodePaths(root);
         snapshots = new EtcdSnapshots(paths);
-        log = Files.createDirectories(paths.node().resolve("etcd/member/wal")).resolve("log");
+        log = paths.node().resolve("etcd/member/wal/log");
         logSetAside = paths.node().resolve("etcd.before-recovery-7/member/wal/log");
-        Files.writeString(log, "original");
-        Files.writeString(
-                Files.createDirectory(paths.node().resolve("etcd/member/snap")).resolve("db"), "intact");
+        createData();
         Files.createDirectories(snapshots.file(""));
         Files.setPosixFilePermissions(
                 Files.writeString(root.resolve("etcdctl"), ETCDCTL), PosixFilePermissions.fromString("rwx------"));
         daemon = new Daemon(paths, "etcd");
         controlPlane = new ControlPlaneClient(connectToOtherNode(), cluster.reports(FIRST));
+    }
+
+    /** Creates the files that etcd creates when it starts. */
+    private void createData() throws IOException {
+        Files.createDirectories(log.getParent());
+        Files.writeString(log, "original");
+        Path database = paths.node().resolve("etcd/member/snap/db");
+        Files.createDirectories(database.getParent());
+        Files.writeString(database, "intact");
     }
 
     private Peers connectToOtherNode() throws IOException {
@@ -174,6 +181,27 @@ class EtcdMemberTest {
 
         assertThat(log).content().contains("etcd.before-recovery-7/member/snap/db");
         assertThat(requests).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatHasNotCaughtUpNeverBecomesTheSeed(boolean afterRecovery) throws IOException {
+        if (afterRecovery) {
+            recover(new Recovery(TestCluster.ID, 6, SECOND.host(), "", 0));
+        } else {
+            FileTree.delete(paths.node().resolve("etcd"));
+            member().configure(spec, daemon);
+        }
+        createData();
+        member().advance(spec, EtcdState.LEARNER, fenced::add);
+        assertThat(member().hasCompleteData()).isFalse();
+
+        recover(KEEP);
+        assertThat(requests).endsWith("ADD_MEMBER 7");
+
+        createData();
+        member().advance(spec, EtcdState.FOLLOWER, fenced::add);
+        assertThat(member().hasCompleteData()).isTrue();
     }
 
     @Test
@@ -261,6 +289,7 @@ class EtcdMemberTest {
         Files.writeString(snapshots.file(SNAPSHOT), "damaged");
         assertThatIOException().isThrownBy(() -> recover(RESTORE));
         assertThat(log).hasContent("original");
+        assertThat(paths.node().resolve("etcd.restored")).doesNotExist();
         assertThat(member().needs(RESTORE)).isTrue();
 
         Files.writeString(snapshots.file(SNAPSHOT), "intact");

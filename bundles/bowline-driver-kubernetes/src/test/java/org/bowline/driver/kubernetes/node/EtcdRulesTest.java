@@ -32,11 +32,14 @@ class EtcdRulesTest {
 
     @Test
     void onlyASeedThatStillHasTheRequestedDataBecomesTheFirstMember() {
-        Recovery recovery = new Recovery("c1", 1, FIRST.host(), "", 0);
+        Recovery keep = new Recovery("c1", 1, FIRST.host(), "", 0);
+        Recovery restore = new Recovery("c1", 1, FIRST.host(), "000001-manual", 1);
 
-        assertThat(EtcdRules.seeds(recovery, FIRST.host(), true)).isTrue();
-        assertThat(EtcdRules.seeds(recovery, FIRST.host(), false)).isFalse();
-        assertThat(EtcdRules.seeds(recovery, SECOND.host(), true)).isFalse();
+        assertThat(EtcdRules.becomesSeed(keep, FIRST.host(), true, false)).isTrue();
+        assertThat(EtcdRules.becomesSeed(keep, FIRST.host(), false, false)).isFalse();
+        assertThat(EtcdRules.becomesSeed(keep, FIRST.host(), true, true)).isFalse();
+        assertThat(EtcdRules.becomesSeed(keep, SECOND.host(), true, false)).isFalse();
+        assertThat(EtcdRules.becomesSeed(restore, FIRST.host(), true, true)).isTrue();
     }
 
     @Test

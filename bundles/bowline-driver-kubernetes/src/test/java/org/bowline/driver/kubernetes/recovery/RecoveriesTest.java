@@ -257,14 +257,25 @@ class RecoveriesTest {
         assertThat(requests.epoch(TestCluster.ID)).isEqualTo(epoch + 1);
     }
 
+    /** This node's own etcd is stopped if it has been waiting for the seed of an earlier recovery. */
     @Test
-    void aReturningQuorumEndsTheRecoveryBeforeTheTakeover() throws IOException {
+    void aQuorumOnAnyNodeEndsTheRecoveryBeforeTheTakeover() throws IOException {
         loseQuorum();
         start("");
-        cluster.report(SECOND, EtcdState.FOLLOWER);
+        cluster.restartAgent(FIRST);
+        cluster.report(FIRST, EtcdState.LEADER);
 
         assertNothingRequested(attempt(), "quorum again");
         assertThat(group.view().origin()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatHasBegunToJoinAgainEndsItsRecovery() throws IOException {
+        loseQuorum();
+        start("");
+        seed.hasData = false;
+
+        assertNothingRequested(attempt(), "no complete copy");
     }
 
     @Test
@@ -348,7 +359,7 @@ class RecoveriesTest {
                 .asString()
                 .contains("set their etcd data aside")
                 .doesNotContain("takes over");
-        assertThat(recoveries.plan("").warnings()).asString().contains("had not reached host-b");
+        assertThat(recoveries.plan("").warnings()).asString().contains("host-b has not applied");
 
         cluster.id = "c2";
         assertRefused("plan-changed", "plant", Approval.of(restore));
@@ -371,17 +382,6 @@ class RecoveriesTest {
         cluster.stopAgent(WORKER);
 
         assertThat(refusal("")).isEmpty();
-    }
-
-    @Test
-    void aRecoveryRemembersTheRestoreBeforeIt() throws IOException {
-        becomeVoter();
-        requests.commit(TestCluster.ID, SNAPSHOT, Actor.SYSTEM);
-        long restore = requests.epoch(TestCluster.ID);
-
-        requests.commit(TestCluster.ID, "", Actor.SYSTEM);
-
-        assertThat(requests.latest(TestCluster.ID).map(Recovery::restoreEpoch)).contains(restore);
     }
 
     @Test

@@ -8,9 +8,11 @@ import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Takeover;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.node.Epochs;
+import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.driver.kubernetes.node.RecoveryState;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestServices;
@@ -52,6 +54,32 @@ class RecoveryRequestsTest {
         RecoveryRequests rival = new RecoveryRequests(cluster.takeOver(TestNodes.THIRD));
 
         assertThat(rival.state(TestCluster.ID).hasReached(epoch)).isTrue();
+    }
+
+    @Test
+    void aRecoveryRemembersTheRestoreBeforeIt() throws IOException {
+        RecoveryRequests requests = new RecoveryRequests(new TestCluster().group);
+        requests.commit(TestCluster.ID, "000001-manual", Actor.SYSTEM);
+        long restore = requests.epoch(TestCluster.ID);
+
+        requests.commit(TestCluster.ID, "", Actor.SYSTEM);
+
+        assertThat(requests.latest(TestCluster.ID).map(Recovery::restoreEpoch)).contains(restore);
+    }
+
+    @Test
+    void aNodeThatWasDownDuringATakeoverWaitsUntilItFollows() throws IOException {
+        TestCluster cluster = new TestCluster();
+        RecoveryRequests requests = new RecoveryRequests(cluster.group);
+        assertThat(requests.state(TestCluster.ID).checkSuperseded()).isEmpty();
+        Takeover takeover = cluster.takeOver(SECOND).view().origin().orElseThrow();
+
+        cluster.group.onTakeover(takeover, SECOND.host());
+        assertThat(requests.state(TestCluster.ID).checkSuperseded().orElseThrow())
+                .contains("host-b", "link:follow");
+
+        cluster.group.yieldTo(takeover);
+        assertThat(requests.state(TestCluster.ID).checkSuperseded()).isEmpty();
     }
 
     @Test
