@@ -19,7 +19,8 @@ import org.bowline.itests.Site;
 
 /**
  * Sends {@code GET /} on a new connection every 50 ms until it is closed. Requests run concurrently, so one that hangs
- * does not delay the next. A request fails unless status 200 and the whole body arrive within one second. Thread-safe.
+ * does not delay the next. A request fails unless it connects within one second, which a lost packet prevents, and
+ * receives status 200 and the whole body in time. Thread-safe.
  */
 public final class RequestLoad implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(50);
@@ -29,26 +30,37 @@ public final class RequestLoad implements AutoCloseable {
     private final ExecutorService senders = Executors.newCachedThreadPool();
     private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger requests = new AtomicInteger();
+    private final Duration timeout;
 
     /** A failed request, with the time at which it started. */
     public record Failure(Instant start, String reason) {}
 
-    /** Starts sending requests. */
+    /** Starts sending requests that may take one second. */
     public RequestLoad(String address, int port) {
+        this(address, port, TIMEOUT);
+    }
+
+    /** Starts sending requests that may take the given time. */
+    public RequestLoad(String address, int port, Duration timeout) {
+        this.timeout = timeout;
         var unused = timer.scheduleAtFixedRate(
                 () -> senders.execute(() -> send(address, port)), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Sends one request and returns the response body. Uses a socket because HTTP clients reuse and retry. */
     public static String get(String address, int port) throws IOException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        return get(address, port, TIMEOUT);
+    }
+
+    private static String get(String address, int port, Duration timeout) throws IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, port), (int) TIMEOUT.toMillis());
             socket.setSoTimeout((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
             socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             String response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (System.nanoTime() > deadline) {
-                throw new IOException("The response took longer than " + TIMEOUT.toMillis() + " ms");
+                throw new IOException("The response took longer than " + timeout.toMillis() + " ms");
             }
             String[] parts = response.split("\r\n\r\n", 2);
             if (parts.length < 2 || !parts[0].matches("(?s)HTTP/1\\.[01] 200\\b.*")) {
@@ -61,7 +73,7 @@ public final class RequestLoad implements AutoCloseable {
     private void send(String address, int port) {
         Instant start = Instant.now();
         try {
-            get(address, port);
+            get(address, port, timeout);
         } catch (IOException e) {
             failures.add(new Failure(start, e.toString()));
         }
@@ -82,7 +94,7 @@ public final class RequestLoad implements AutoCloseable {
     public void awaitNoFailuresFor(Duration period) throws IOException {
         Instant called = Instant.now();
         Site.await("no failed request for " + period.toSeconds() + " s", Site.TIMEOUT, () -> {
-            Instant since = Instant.now().minus(period).minus(TIMEOUT); // newer requests may still fail
+            Instant since = Instant.now().minus(period).minus(timeout); // newer requests may still fail
             return since.isAfter(called)
                     && failures.stream().allMatch(failure -> failure.start().isBefore(since));
         });
