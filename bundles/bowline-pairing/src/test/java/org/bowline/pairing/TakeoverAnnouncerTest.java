@@ -6,16 +6,20 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.api.transport.Channel;
 import org.bowline.pairing.state.PairingSliceValue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -262,6 +266,37 @@ class TakeoverAnnouncerTest extends TwoHosts {
         await().until(() -> announce(a) && b.pairing().leader().challenge().isPresent());
         b.pairing().yield(Approval.ANY, TestAgent.OPERATOR);
         assertThat(b.pairing().link().leader()).contains(a.id());
+    }
+
+    /** A leader that has just started refuses until it notices that it has no quorum. */
+    @Test
+    void aHostThatRefusedATakeoverIsAskedAgainWithinSeconds() throws IOException {
+        lan.network.isolate(c.id());
+        for (TestAgent rival : List.of(c, b)) {
+            rival.group.loseLeader(LONG);
+            rival.pairing().takeOver(Approval.ANY, TestAgent.OPERATOR);
+        }
+        lan.network.heal();
+        await().until(() -> announce(b) && c.recorded().contains("group.follow refused takeover-refused"));
+        AtomicInteger calls = new AtomicInteger();
+        c.host(new ProtocolHandler() {
+            @Override
+            public String protocol() {
+                return c.pairing().protocol();
+            }
+
+            @Override
+            public void handle(Channel channel) throws IOException {
+                if (channel.peer().equals(b.id())) {
+                    calls.incrementAndGet();
+                }
+                c.pairing().handle(channel);
+            }
+        });
+
+        announce(b);
+
+        await().until(() -> calls.get() > 0);
     }
 
     @Test

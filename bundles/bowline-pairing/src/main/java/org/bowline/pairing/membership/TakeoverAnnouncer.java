@@ -38,7 +38,6 @@ public final class TakeoverAnnouncer {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverAnnouncer.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
-    private static final Duration REFUSED_PAUSE = Duration.ofMinutes(5);
     private static final Duration RECOUNT_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_REFUSALS = 1000;
     private static final Duration REPORT_TTL = Duration.ofMinutes(1);
@@ -117,16 +116,13 @@ public final class TakeoverAnnouncer {
         return next;
     }
 
-    /** Announces the takeover to one host. Backs off for longer if the host's refusal is not temporary. */
+    /** Announces the takeover to one host. A refusal is retried like a failure, because the host's state can change. */
     private void announce(HostId host, Takeover takeover, Backoff backoff) {
         backoff.recordFailure();
         try {
             PairingCall.toMember(services, host).send("takeover", new PairingMessages.TakeoverNotice(takeover));
         } catch (RefusedException e) {
             LOG.debug("{} refused the takeover: {}", host, e.detail());
-            if (e.refusal() != Refusal.LEADER_REACHABLE) {
-                backoff.pauseFor(REFUSED_PAUSE);
-            }
         } catch (IOException e) {
             LOG.debug("Cannot announce the takeover to {}", host, e);
         }
