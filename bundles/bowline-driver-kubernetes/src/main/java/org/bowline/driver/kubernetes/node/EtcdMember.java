@@ -133,6 +133,8 @@ final class EtcdMember {
         if (seed) {
             try {
                 restore(spec, recovery, programs, source, restored);
+                // Saved first, so that the restored data never serves unfenced, and a failure sets nothing aside.
+                save(new State(state.epoch(), state.joining(), true, state.earlier()));
                 setAside(recovery);
                 AtomicFiles.move(restored, data);
             } finally {

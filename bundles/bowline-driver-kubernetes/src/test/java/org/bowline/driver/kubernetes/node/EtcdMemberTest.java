@@ -205,6 +205,18 @@ class EtcdMemberTest {
     }
 
     @Test
+    void aSeedThatCannotSaveItsStateKeepsItsDataInPlace() throws IOException {
+        var programs = new Bundles.Programs(cluster.bundle, UpgradeRulesTest.bundle("1.34.3", "3.5.9"), paths.root());
+        EtcdMember member = member();
+        Files.createDirectories(paths.node().resolve("etcd.json/obstacle"));
+
+        assertThatIOException().isThrownBy(() -> member.recover(spec, KEEP, programs, snapshots));
+
+        assertThat(log).hasContent("original");
+        assertThat(logSetAside).doesNotExist();
+    }
+
+    @Test
     void aSeedWithoutTheRequestedDataJoinsLikeAnyNode() throws IOException {
         recover(new Recovery(TestCluster.ID, 6, FIRST.host(), SNAPSHOT, 6));
         recover(KEEP);
