@@ -23,6 +23,9 @@ import org.bowline.itests.Site;
  * receives status 200 and the whole body in time. Thread-safe.
  */
 public final class RequestLoad implements AutoCloseable {
+    /** The time for a response in tests that look for lost requests, not slow ones. */
+    public static final Duration BUSY_MACHINE = Duration.ofSeconds(5);
+
     private static final Duration INTERVAL = Duration.ofMillis(50);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -47,11 +50,12 @@ public final class RequestLoad implements AutoCloseable {
                 () -> senders.execute(() -> send(address, port)), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Sends one request and returns the response body. Uses a socket because HTTP clients reuse and retry. */
+    /** Sends one request and returns the response body. */
     public static String get(String address, int port) throws IOException {
-        return get(address, port, TIMEOUT);
+        return get(address, port, BUSY_MACHINE);
     }
 
+    /** Uses a socket because HTTP clients reuse connections and retry. */
     private static String get(String address, int port, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
         try (Socket socket = new Socket()) {

@@ -134,7 +134,7 @@ abstract class ApplicationScenario extends KubernetesScenario {
 
     /** Asserts that no request to the guestbook's page fails during the action. */
     void whileServing(Action action) throws Exception {
-        RequestLoad load = new RequestLoad(site.virtualIp(), 8080);
+        RequestLoad load = new RequestLoad(site.virtualIp(), 8080, RequestLoad.BUSY_MACHINE);
         try (load) {
             action.run();
         }

@@ -139,9 +139,9 @@ abstract class KubernetesScenario {
         }
     }
 
-    /** Asserts that no request to the virtual IP fails during the action. On a busy machine, responses can be slow. */
+    /** Asserts that no request to the virtual IP fails during the action. */
     void withoutFailedRequests(Action action) throws Exception {
-        RequestLoad load = new RequestLoad(site.virtualIp(), 80, Duration.ofSeconds(5));
+        RequestLoad load = new RequestLoad(site.virtualIp(), 80, RequestLoad.BUSY_MACHINE);
         try (load) {
             action.run();
         }
