@@ -25,10 +25,16 @@ public record NodeReports(Presence presence) {
      * @param components the state of each daemon, by program name
      * @param etcd the state of the node's etcd member
      * @param leaseRenewed whether the kubelet's lease is current, so that the node's conditions can be trusted
+     * @param recovery the epoch of the last recovery that the member has carried out, or 0
      * @param problem why the node is not fully working, shortened to fit in presence; empty if it is
      */
-    public record Report(Map<String, ComponentState> components, EtcdState etcd, boolean leaseRenewed, String problem) {
-        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, false, "");
+    public record Report(
+            Map<String, ComponentState> components,
+            EtcdState etcd,
+            boolean leaseRenewed,
+            long recovery,
+            String problem) {
+        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, false, 0, "");
 
         public Report {
             components = Map.copyOf(components);

@@ -23,6 +23,11 @@ public final class Epochs {
         return epoch / PER_GROUP == base(group) / PER_GROUP;
     }
 
+    /** Returns the generation of the group in which the recovery was requested. */
+    static long generation(long epoch) {
+        return epoch / PER_GENERATION;
+    }
+
     private static long base(GroupView group) {
         return Math.multiplyExact(group.generation(), PER_GENERATION)
                 + Math.floorMod(group.id().hashCode(), HASHES) * PER_GROUP;
@@ -30,7 +35,7 @@ public final class Epochs {
 
     /** Rivals have no order, and never occur in the same log. The one in the group's state applies. */
     static boolean areRivals(long one, long other) {
-        return one / PER_GENERATION == other / PER_GENERATION && one / PER_GROUP != other / PER_GROUP;
+        return generation(one) == generation(other) && one / PER_GROUP != other / PER_GROUP;
     }
 
     /** Returns whether an epoch from the group's state replaces a node's. A log that is replayed shows earlier ones. */

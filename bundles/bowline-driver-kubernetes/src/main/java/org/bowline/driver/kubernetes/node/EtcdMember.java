@@ -91,6 +91,15 @@ final class EtcdMember {
         return hasData() && !state.joining();
     }
 
+    boolean isJoining() {
+        return state.joining();
+    }
+
+    /** Returns the last recovery that the member has carried out, or 0. */
+    long epoch() {
+        return state.epoch();
+    }
+
     /** A takeover can bring an earlier recovery back. Its seed would create a second etcd by repeating it. */
     boolean needs(Recovery recovery) {
         return Epochs.replaces(recovery.epoch(), state.epoch())
@@ -218,14 +227,8 @@ final class EtcdMember {
 
     /** Completes a join or a recovery, and returns why the member cannot serve an API server yet. */
     Optional<String> advance(NodeSpec spec, EtcdState now, StorageFence fence) throws IOException {
-        if (now == EtcdState.LEARNER) {
-            try {
-                controlPlane.call(spec, Operation.PROMOTE_MEMBER, state.epoch(), Boolean.class);
-            } catch (NotReadyException e) {
-                LOG.debug("etcd cannot be promoted yet", e);
-            }
-        }
-        if (now.hasQuorum() && state.joining()) {
+        boolean voter = now == EtcdState.LEARNER ? promote(spec) : now.hasQuorum();
+        if (voter && state.joining()) {
             save(new State(state.epoch(), false, state.unfenced(), state.earlier()));
         }
         if (now.hasQuorum() && state.unfenced()) {
@@ -245,6 +248,16 @@ final class EtcdMember {
             case NO_QUORUM -> Optional.of("it has no quorum");
             case UNKNOWN -> Optional.of("it does not respond");
         };
+    }
+
+    /** Asks another node to make this learner a voter, and returns whether it has. */
+    private boolean promote(NodeSpec spec) throws IOException {
+        try {
+            return controlPlane.call(spec, Operation.PROMOTE_MEMBER, state.epoch(), Boolean.class);
+        } catch (NotReadyException e) {
+            LOG.debug("etcd cannot be promoted yet", e);
+            return false;
+        }
     }
 
     private void write(NodeSpec spec, String initialCluster, String initialState) throws IOException {

@@ -120,8 +120,9 @@ public final class LocalNode {
             publish(spec, member.checkForgotten(recovery).orElse(problem.orElse("")));
             return problem;
         } catch (IOException e) {
-            // ClusterHosts.quorumLost recognises the members that a recovery has stopped by this state.
-            etcdState = dueRecovery(spec, recovery).isPresent() ? EtcdState.NO_QUORUM : EtcdState.UNKNOWN;
+            boolean waitsForSeed =
+                    member.isJoining() || dueRecovery(spec, recovery).isPresent();
+            etcdState = waitsForSeed ? EtcdState.NO_QUORUM : EtcdState.UNKNOWN; // see ClusterHosts.quorumLost
             for (Daemon daemon : daemons.values()) {
                 daemon.checkAgain();
             }
@@ -134,7 +135,7 @@ public final class LocalNode {
         Map<String, ComponentState> states = new TreeMap<>();
         daemons(spec.self().role())
                 .forEach(name -> states.put(name, daemon(name).state()));
-        reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), problem));
+        reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), member.epoch(), problem));
     }
 
     private Optional<String> step(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
@@ -239,7 +240,7 @@ public final class LocalNode {
             etcdState = etcd().state();
             return member.advance(spec, etcdState, fence);
         });
-        Optional<String> superseded = recovery.checkSuperseded();
+        Optional<String> superseded = recovery.checkSuperseded(spec, reports.snapshot());
         boolean served = run("kube-apiserver", stored && superseded.isEmpty(), values, "", "/readyz");
         run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
         run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param virtualIp empty if the cluster has none
  * @param virtualIpHolder the name of the host that holds the virtual IP; empty if no reachable host does
  * @param workloads all Deployments, StatefulSets and DaemonSets; empty if the API is unavailable
- * @param quorumLost whether etcd has lost its quorum because hosts are unreachable, so that a recovery may be needed
+ * @param quorumLost whether etcd has lost its quorum because too few members are running, so that a recovery may be
+ *     needed
  * @param ageSeconds how long ago the cache was last known to be current; null if there is none. With a stale or missing
  *     cache, the health is {@code down}
  */

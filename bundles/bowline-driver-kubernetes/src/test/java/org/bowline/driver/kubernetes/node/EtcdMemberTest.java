@@ -193,14 +193,17 @@ class EtcdMemberTest {
             member().configure(spec, daemon);
         }
         createData();
+        admits = false;
         member().advance(spec, EtcdState.LEARNER, fenced::add);
         assertThat(member().hasCompleteData()).isFalse();
 
+        admits = true;
         recover(KEEP);
         assertThat(requests).endsWith("ADD_MEMBER 7");
 
         createData();
-        member().advance(spec, EtcdState.FOLLOWER, fenced::add);
+        // The agent may have been killed between the promotion and recording it.
+        member().advance(spec, afterRecovery ? EtcdState.LEARNER : EtcdState.FOLLOWER, fenced::add);
         assertThat(member().hasCompleteData()).isTrue();
     }
 

@@ -183,7 +183,7 @@ class StatusRulesTest {
     @Test
     void theQuorumIsLostIfAllReachableMembersAreStoppedByARecovery() throws IOException {
         NodeReports.Report stopped =
-                new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, "");
+                new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, 0, "");
         for (Peer node : List.of(FIRST, SECOND, THIRD)) {
             cluster.reports(node).publish(stopped);
         }
@@ -221,7 +221,7 @@ class StatusRulesTest {
     void aReadyConditionWithoutACurrentLeaseIsUnknown() throws IOException {
         Map<String, ComponentState> running =
                 cluster.reports(WORKER).snapshot().of(WORKER).components();
-        cluster.reports(WORKER).publish(new NodeReports.Report(running, EtcdState.UNKNOWN, false, "No lease"));
+        cluster.reports(WORKER).publish(new NodeReports.Report(running, EtcdState.UNKNOWN, false, 0, "No lease"));
 
         assertThat(problems()).containsExactly("host-c: No lease");
         assertThat(status().nodes().get(3).condition()).isEqualTo("Unknown");
@@ -260,7 +260,7 @@ class StatusRulesTest {
 
     @Test
     void aMissingDaemonIsAProblemEvenIfItsNodeReportsNone() throws IOException {
-        cluster.reports(WORKER).publish(new NodeReports.Report(Map.of(), EtcdState.UNKNOWN, true, ""));
+        cluster.reports(WORKER).publish(new NodeReports.Report(Map.of(), EtcdState.UNKNOWN, true, 0, ""));
 
         assertThat(problems()).singleElement().asString().contains("host-c", "not started");
         assertThat(status().nodes().get(3).components())
@@ -323,7 +323,8 @@ class StatusRulesTest {
     @CsvSource({"STARTING, false", "UNHEALTHY, false", "FAILED, true", "WAITING, true"})
     void aMemberWithAProcessCanStillRestoreTheQuorum(ComponentState second, boolean lost) throws IOException {
         cluster.report(FIRST, EtcdState.NO_QUORUM);
-        cluster.reports(SECOND).publish(new NodeReports.Report(Map.of("etcd", second), EtcdState.UNKNOWN, false, ""));
+        cluster.reports(SECOND)
+                .publish(new NodeReports.Report(Map.of("etcd", second), EtcdState.UNKNOWN, false, 0, ""));
         cluster.powerOff(THIRD);
 
         assertThat(status().quorumLost()).isEqualTo(lost);
