@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
@@ -50,16 +51,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
+    private static final List<String> CONTROL_PLANE =
+            List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+    private static final List<String> WORKER = List.of("containerd", "kubelet", "kube-proxy");
 
     /** The daemons in dependency order, so the first one with a problem is the root cause. */
-    private static final List<String> DAEMONS = List.of(
-            "etcd",
-            "kube-apiserver",
-            "kube-controller-manager",
-            "kube-scheduler",
-            "containerd",
-            "kubelet",
-            "kube-proxy");
+    private static final List<String> DAEMONS =
+            Stream.concat(CONTROL_PLANE.stream(), WORKER.stream()).toList();
 
     private final NodePaths paths;
     private final Bundles bundles;
@@ -70,6 +68,7 @@ public final class LocalNode {
     private final EtcdSnapshots snapshots;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
+    private final ReportedRecoveries reportedRecoveries = new ReportedRecoveries();
     private final ApiConnection connection;
     private final StorageFence fence;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
@@ -104,7 +103,7 @@ public final class LocalNode {
 
     /** Returns the names of the daemons that a role runs, in dependency order. */
     public static List<String> daemons(NodeRole role) {
-        return DAEMONS.subList(role == NodeRole.WORKER ? DAEMONS.indexOf("containerd") : 0, DAEMONS.size());
+        return role == NodeRole.WORKER ? WORKER : DAEMONS;
     }
 
     /**
@@ -231,7 +230,7 @@ public final class LocalNode {
         Optional<Recovery> due = dueRecovery(spec, recovery);
         if (due.isPresent()) {
             connection.close();
-            stopDaemons(DAEMONS.subList(0, DAEMONS.indexOf("containerd")));
+            stopDaemons(CONTROL_PLANE);
             member.recover(spec, due.get(), current, snapshots);
         }
         etcdState = EtcdState.UNKNOWN;
@@ -240,7 +239,8 @@ public final class LocalNode {
             etcdState = etcd().state();
             return member.advance(spec, etcdState, fence);
         });
-        Optional<String> superseded = recovery.checkSuperseded(spec, reports.snapshot());
+        reportedRecoveries.update(spec, reports.snapshot());
+        Optional<String> superseded = reportedRecoveries.checkSuperseded(spec, recovery);
         boolean served = run("kube-apiserver", stored && superseded.isEmpty(), values, "", "/readyz");
         run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
         run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");

@@ -1,10 +1,7 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.util.Optional;
-import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.group.GroupView;
-import org.bowline.driver.kubernetes.model.NodeReports;
-import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.jspecify.annotations.Nullable;
 
 /** What this host's copy of the group's state contained about a cluster's recoveries at one moment. Immutable. */
@@ -28,22 +25,8 @@ public final class RecoveryState {
         return latest == null ? 0 : latest.epoch();
     }
 
-    /**
-     * Returns a problem if another control-plane node has carried out a recovery that this host does not know yet.
-     * Members that return together still form their old quorum, and would start pods on replaced volumes.
-     */
-    public Optional<String> checkSuperseded(NodeSpec spec, NodeReports.Snapshot reports) {
-        for (Peer node : spec.controlPlane()) {
-            long epoch = reports.of(node).recovery();
-            String recovered = group.name(node.host()) + " has recovered etcd. ";
-            if (Epochs.generation(epoch) > group.generation()) {
-                return Optional.of(recovered + "To join it, run link:follow on this node");
-            }
-            if (Epochs.isFrom(group, epoch) && epoch > epoch()) {
-                return Optional.of(recovered + "This node is waiting for the group's state");
-            }
-        }
-        return Optional.empty();
+    GroupView group() {
+        return group;
     }
 
     /** Returns whether the state includes a recovery, or a takeover that may have forgotten it. */

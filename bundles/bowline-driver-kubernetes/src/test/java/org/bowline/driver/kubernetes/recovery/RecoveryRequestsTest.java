@@ -4,16 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
-import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.group.Takeover;
-import org.bowline.driver.kubernetes.model.ClusterHosts;
-import org.bowline.driver.kubernetes.model.EtcdState;
-import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.node.Epochs;
@@ -70,48 +64,6 @@ class RecoveryRequestsTest {
         requests.commit(TestCluster.ID, "", Actor.SYSTEM);
 
         assertThat(requests.latest(TestCluster.ID).map(Recovery::restoreEpoch)).contains(restore);
-    }
-
-    @Test
-    void aNodeWaitsUntilItKnowsTheRecoveryThatAnotherNodeReports() throws IOException {
-        TestCluster cluster = new TestCluster();
-        MemoryGroup successor = cluster.takeOver(SECOND);
-        Takeover takeover = successor.view().origin().orElseThrow();
-        cluster.group.onTakeover(takeover, SECOND.host());
-        assertThat(checkSuperseded(cluster)).as("after a takeover alone").isEmpty();
-
-        reportRecovery(cluster, SECOND, Epochs.next(successor.view(), 0));
-        assertThat(checkSuperseded(cluster).orElseThrow()).contains("host-b", "link:follow");
-
-        cluster.group.yieldTo(takeover);
-        assertThat(checkSuperseded(cluster).orElseThrow()).contains("waiting");
-
-        new RecoveryRequests(successor).commit(TestCluster.ID, "", Actor.SYSTEM);
-        assertThat(checkSuperseded(cluster)).isEmpty();
-    }
-
-    @Test
-    void neitherAWorkerNorARecoveryThatWasOverruledMakesANodeWait() throws IOException {
-        TestCluster cluster = new TestCluster();
-        MemoryGroup successor = cluster.takeOver(SECOND);
-        long epoch = Epochs.next(successor.view(), 0);
-        reportRecovery(cluster, TestNodes.WORKER, epoch);
-        assertThat(checkSuperseded(cluster)).isEmpty();
-
-        reportRecovery(cluster, SECOND, epoch);
-        cluster.group.onTakeover(successor.view().origin().orElseThrow(), SECOND.host());
-        cluster.group.takeOver(Actor.SYSTEM);
-
-        assertThat(checkSuperseded(cluster)).isEmpty();
-    }
-
-    private static void reportRecovery(TestCluster cluster, Peer node, long epoch) {
-        cluster.reports(node).publish(new NodeReports.Report(Map.of(), EtcdState.LEADER, false, epoch, ""));
-    }
-
-    private static Optional<String> checkSuperseded(TestCluster cluster) throws IOException {
-        ClusterHosts hosts = cluster.seenFrom(TestNodes.FIRST);
-        return new RecoveryRequests(cluster.group).state(TestCluster.ID).checkSuperseded(hosts.spec(), hosts.reports());
     }
 
     @Test
