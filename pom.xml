@@ -611,7 +611,7 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
                   </goals>
                   <configuration>
                     <!-- The modules depend on each other, so Maven tests them one after another. -->
-                    <forkCount>3</forkCount>
+                    <forkCount>2</forkCount>
                     <includes>
                       <include>**/*ApiIT.java</include>
                     </includes>

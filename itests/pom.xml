@@ -453,7 +453,7 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.kubernetes>none</tests.kubernetes>
-        <!-- Some long tests measure how long an application is down, so they run alone. -->
+        <!-- One cluster keeps two cores busy. -->
         <tests.at.once>1</tests.at.once>
         <!-- A bundle has hundreds of megabytes, so TLS and hashing need the second compiler. -->
         <agent.jvm.options>-XX:TieredStopAtLevel=4 ${agent.startup} ${agent.timers}</agent.jvm.options>
