@@ -37,8 +37,7 @@ final class ReportedRecoveries {
             }
             String recovered = group.name(node.host()) + " has recovered etcd. ";
             if (Epochs.generation(epoch) > group.generation()) {
-                return Optional.of(recovered
-                        + "On this node, run link:follow to use its data, or link:takeover to keep the data here");
+                return Optional.of(recovered + "Run link:follow on this node. Its own etcd data is then set aside");
             }
             if (Epochs.isFrom(group, epoch) && epoch > known.epoch()) {
                 return Optional.of(recovered + "This node is waiting for the group's state");
