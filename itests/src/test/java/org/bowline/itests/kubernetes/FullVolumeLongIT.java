@@ -33,6 +33,8 @@ class FullVolumeLongIT extends ApplicationScenario {
         site.startAgent(edge(1));
         site.createClusterWithGuestbook();
         apply("files.yaml", Map.of());
+        // A container accepts commands before the pod's status lists it.
+        eventually(() -> assertThat(containers("files")).isNotEmpty());
         eventually(() -> inFilesPod("true"));
     }
 
