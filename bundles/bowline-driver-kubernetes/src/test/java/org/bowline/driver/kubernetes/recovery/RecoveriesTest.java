@@ -359,7 +359,8 @@ class RecoveriesTest {
                 .asString()
                 .contains("set their etcd data aside")
                 .doesNotContain("takes over");
-        assertThat(recoveries.plan("").warnings()).asString().contains("host-b has not applied");
+        loseQuorum();
+        assertThat(recoveries.plan("").warnings()).asString().contains("host-b has not applied", "old quorum");
 
         cluster.id = "c2";
         assertRefused("plan-changed", "plant", Approval.of(restore));
