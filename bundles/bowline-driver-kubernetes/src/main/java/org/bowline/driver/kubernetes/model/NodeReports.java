@@ -17,6 +17,7 @@ public record NodeReports(Presence presence) {
     private static final String KEY = "kubernetes";
     private static final String VIRTUAL_IP = "virtual-ip";
     private static final String EPOCH = "kubernetes-epoch";
+    private static final String RECOVERY = "kubernetes-recovery";
     private static final int MAX_PROBLEM = 200; // characters
 
     /**
@@ -25,16 +26,10 @@ public record NodeReports(Presence presence) {
      * @param components the state of each daemon, by program name
      * @param etcd the state of the node's etcd member
      * @param leaseRenewed whether the kubelet's lease is current, so that the node's conditions can be trusted
-     * @param recovery the epoch of the last recovery that the member has carried out, or 0
      * @param problem why the node is not fully working, shortened to fit in presence; empty if it is
      */
-    public record Report(
-            Map<String, ComponentState> components,
-            EtcdState etcd,
-            boolean leaseRenewed,
-            long recovery,
-            String problem) {
-        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, false, 0, "");
+    public record Report(Map<String, ComponentState> components, EtcdState etcd, boolean leaseRenewed, String problem) {
+        public static final Report NONE = new Report(Map.of(), EtcdState.UNKNOWN, false, "");
 
         public Report {
             components = Map.copyOf(components);
@@ -52,9 +47,20 @@ public record NodeReports(Presence presence) {
         }
     }
 
-    /** Publishes this node's state. {@link Report#NONE} withdraws it. */
+    /** Publishes this node's state. */
     public void publish(Report report) {
-        presence.publish(KEY, report.equals(Report.NONE) ? new byte[0] : Json.bytes(report));
+        presence.publish(KEY, Json.bytes(report));
+    }
+
+    /** Publishes the epoch of the latest recovery that this node has carried out or is due to carry out, or 0. */
+    public void publishRecovery(long epoch) {
+        presence.publish(RECOVERY, Json.bytes(epoch));
+    }
+
+    /** Withdraws this node's state and its recovery. */
+    public void withdraw() {
+        presence.publish(KEY, new byte[0]);
+        presence.publish(RECOVERY, new byte[0]);
     }
 
     /** Publishes the virtual IP that this node holds, or an empty string. */
@@ -79,6 +85,13 @@ public record NodeReports(Presence presence) {
                     .flatMap(report -> report.text(KEY))
                     .flatMap(json -> Json.parse(json, Report.class))
                     .orElse(Report.NONE);
+        }
+
+        /** Returns what the node has passed to {@link #publishRecovery}, or empty if that is unknown. */
+        public Optional<Long> recoveryOf(Peer node) {
+            return reachable(node)
+                    .flatMap(report -> report.text(RECOVERY))
+                    .flatMap(json -> Json.parse(json, Long.class));
         }
 
         public boolean isReachable(Peer node) {

@@ -68,7 +68,7 @@ public final class LocalNode {
     private final EtcdSnapshots snapshots;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
-    private final ReportedRecoveries reportedRecoveries = new ReportedRecoveries();
+    private final ReportedRecoveries reportedRecoveries;
     private final ApiConnection connection;
     private final StorageFence fence;
     private final Map<String, Daemon> daemons = new LinkedHashMap<>();
@@ -92,6 +92,7 @@ public final class LocalNode {
         this.fence = fence;
         paths = bundles.paths();
         reports = controlPlane.reports();
+        reportedRecoveries = new ReportedRecoveries(reports);
         credentials = new NodeCredentials(paths, controlPlane);
         member = new EtcdMember(paths, controlPlane, yaml -> NodePaths.writeConfig("etcd.yaml", yaml));
         snapshots = new EtcdSnapshots(paths);
@@ -114,6 +115,7 @@ public final class LocalNode {
      */
     public Optional<String> reconcile(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
         readiness = NodeReadiness.UNKNOWN;
+        reportedRecoveries.publish(recovery, member.epoch());
         try {
             Optional<String> problem = step(spec, recovery, registry);
             publish(spec, member.checkForgotten(recovery).orElse(problem.orElse("")));
@@ -134,7 +136,7 @@ public final class LocalNode {
         Map<String, ComponentState> states = new TreeMap<>();
         daemons(spec.self().role())
                 .forEach(name -> states.put(name, daemon(name).state()));
-        reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), member.epoch(), problem));
+        reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), problem));
     }
 
     private Optional<String> step(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
@@ -239,8 +241,8 @@ public final class LocalNode {
             etcdState = etcd().state();
             return member.advance(spec, etcdState, fence);
         });
-        reportedRecoveries.update(spec, reports.snapshot());
-        Optional<String> superseded = reportedRecoveries.checkSuperseded(spec, recovery);
+        reportedRecoveries.update(spec);
+        Optional<String> superseded = reportedRecoveries.checkSuperseded(spec, recovery, member.epoch());
         boolean served = run("kube-apiserver", stored && superseded.isEmpty(), values, "", "/readyz");
         run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
         run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");
@@ -309,11 +311,9 @@ public final class LocalNode {
         }
     }
 
-    /**
-     * Stops the containers gracefully, and then the daemons. With {@code erase}, removes everything but the volumes.
-     */
+    /** Stops the containers gracefully, and then the daemons. With {@code erase}, only the volumes remain. */
     public void stop(boolean erase) throws IOException {
-        reports.publish(NodeReports.Report.NONE);
+        reports.withdraw();
         connection.close();
         network.releaseVirtualIp();
         stopContainers();

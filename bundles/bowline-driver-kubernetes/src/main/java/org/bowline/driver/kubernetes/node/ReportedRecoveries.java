@@ -10,38 +10,70 @@ import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 
 /**
- * Notices that another control-plane node has carried out a recovery that this host does not know yet. Members that
- * return together still form their old quorum, and would start pods on replaced volumes. Not thread-safe.
+ * Notices that another control-plane node knows a recovery that this host does not know yet. Members that return
+ * together still form their old quorum, and would start pods on replaced volumes. Not thread-safe.
  */
 final class ReportedRecoveries {
-    private final Map<HostId, Long> epochs = new HashMap<>(); // kept while a node restarts or is unreachable
+    private final NodeReports reports;
+
+    /** Kept while the other node restarts or is unreachable. Not stored, so that a lost node cannot block forever. */
+    private final Map<HostId, Long> epochs = new HashMap<>();
+
+    ReportedRecoveries(NodeReports reports) {
+        this.reports = reports;
+    }
+
+    /**
+     * Reports a recovery as soon as it is committed, because the restore can take long or fail. Stops reporting it once
+     * this host has followed a takeover that has forgotten it.
+     *
+     * @param carriedOut the epoch of this node's etcd member
+     */
+    void publish(RecoveryState known, long carriedOut) {
+        reports.publishRecovery(known.hasReached(carriedOut) ? known.epoch() : carriedOut);
+    }
 
     /** Records the epochs that the nodes report now. */
-    void update(NodeSpec spec, NodeReports.Snapshot reports) {
+    void update(NodeSpec spec) {
+        NodeReports.Snapshot now = reports.snapshot();
         for (Peer node : spec.controlPlane()) {
-            NodeReports.Report report = reports.of(node);
-            if (!report.equals(NodeReports.Report.NONE)) {
-                epochs.put(node.host(), report.recovery());
-            }
+            now.recoveryOf(node).ifPresent(epoch -> epochs.put(node.host(), epoch));
         }
     }
 
-    /** Returns why this node must not start its API server, or empty if it may. */
-    Optional<String> checkSuperseded(NodeSpec spec, RecoveryState known) {
-        GroupView group = known.group();
-        long own = epochs.getOrDefault(spec.self().host(), 0L);
+    /**
+     * Returns why this node must not start its API server, or empty if it may.
+     *
+     * @param carriedOut the epoch of this node's etcd member
+     */
+    Optional<String> checkSuperseded(NodeSpec spec, RecoveryState known, long carriedOut) {
         for (Peer node : spec.controlPlane()) {
             long epoch = epochs.getOrDefault(node.host(), 0L);
-            if (epoch == own || spec.isLeaving(node)) {
+            if (spec.isLeaving(node) || !Epochs.replaces(epoch, carriedOut)) {
                 continue;
             }
-            String recovered = group.name(node.host()) + " has recovered etcd. ";
-            if (Epochs.generation(epoch) > group.generation()) {
-                return Optional.of(recovered + "Run link:follow on this node. Its own etcd data is then set aside");
+            String host = known.group().name(node.host());
+            Optional<String> advice = adviceFor(epoch, known, host);
+            if (advice.isPresent()) {
+                return Optional.of(host + " reports a recovery of etcd. " + advice.get());
             }
-            if (Epochs.isFrom(group, epoch) && epoch > known.epoch()) {
-                return Optional.of(recovered + "This node is waiting for the group's state");
-            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns empty if the group has the recovery, has overruled it by a later takeover, or has a rival of its own. */
+    private static Optional<String> adviceFor(long epoch, RecoveryState known, String host) {
+        GroupView group = known.group();
+        if (Epochs.generation(epoch) > group.generation()) {
+            return Optional.of("Run link:follow on this node. Its own etcd data is then set aside");
+        }
+        if (!known.hasReached(epoch)) {
+            return Optional.of("This node is waiting for the group's state");
+        }
+        boolean fromRival = Epochs.generation(epoch) == group.generation() && !Epochs.isFrom(group, epoch);
+        if (fromRival && !Epochs.isFrom(group, known.epoch())) {
+            return Optional.of(
+                    "Run link:follow on this node. If that is refused, run link:takeover on " + host + " first");
         }
         return Optional.empty();
     }

@@ -74,7 +74,7 @@ public final class TestCluster {
         LocalNode.daemons(node.role()).forEach(name -> states.put(name, ComponentState.RUNNING));
         List.of(failed).forEach(name -> states.put(name, ComponentState.FAILED));
         String problem = failed.length == 0 ? "" : failed[0] + " has exited";
-        reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, 0, problem));
+        reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, problem));
     }
 
     public void stopAgent(Peer node) {

@@ -6,14 +6,12 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.group.Group;
 import org.bowline.api.group.Takeover;
-import org.bowline.driver.kubernetes.model.ClusterHosts;
-import org.bowline.driver.kubernetes.model.EtcdState;
-import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.testkit.MemoryGroup;
@@ -25,39 +23,68 @@ class ReportedRecoveriesTest {
     private final MemoryGroup successor = cluster.takeOver(SECOND);
     private final Takeover takeover = successor.view().origin().orElseThrow();
     private final long epoch = Epochs.next(successor.view(), 0);
-    private final ReportedRecoveries reported = new ReportedRecoveries();
+    private final ReportedRecoveries reported = new ReportedRecoveries(cluster.reports(FIRST));
 
-    ReportedRecoveriesTest() throws IOException {
-        cluster.group.onTakeover(takeover, SECOND.host());
+    ReportedRecoveriesTest() throws IOException {}
+
+    private static RecoveryState state(Group group) {
+        return new RecoveryRequests(group).state(TestCluster.ID);
     }
 
-    private void reportRecovery(Peer node) {
-        cluster.reports(node).publish(new NodeReports.Report(Map.of(), EtcdState.LEADER, false, epoch, ""));
+    private static void commitRecovery(Group group) throws IOException {
+        new RecoveryRequests(group).commit(TestCluster.ID, "", Actor.SYSTEM);
+    }
+
+    private void report(Peer node, Group group, long carriedOut) {
+        new ReportedRecoveries(cluster.reports(node)).publish(state(group), carriedOut);
+    }
+
+    private Optional<String> check(Group group, long carriedOut) throws IOException {
+        NodeSpec spec = cluster.seenFrom(FIRST).spec();
+        reported.update(spec);
+        return reported.checkSuperseded(spec, state(group), carriedOut);
     }
 
     private Optional<String> check() throws IOException {
-        ClusterHosts hosts = cluster.seenFrom(FIRST);
-        reported.update(hosts.spec(), hosts.reports());
-        return reported.checkSuperseded(hosts.spec(), new RecoveryRequests(cluster.group).state(TestCluster.ID));
+        return check(cluster.group, 0);
+    }
+
+    private void follow() throws IOException {
+        cluster.group.onTakeover(takeover, SECOND.host());
+        cluster.group.yieldTo(takeover);
     }
 
     @Test
-    void aNodeWaitsUntilItKnowsTheRecoveryThatAnotherNodeReports() throws IOException {
+    void aNodeWaitsFromTheCommitOfARecoveryUntilItFollows() throws IOException {
+        report(SECOND, successor, 0);
         assertThat(check()).as("after a takeover alone").isEmpty();
 
-        reportRecovery(SECOND);
+        commitRecovery(successor);
+        report(SECOND, successor, 0);
         assertThat(check().orElseThrow()).contains("host-b", "link:follow");
 
-        cluster.group.yieldTo(takeover);
-        assertThat(check().orElseThrow()).contains("waiting");
-
-        new RecoveryRequests(successor).commit(TestCluster.ID, "", Actor.SYSTEM);
+        follow();
         assertThat(check()).isEmpty();
     }
 
     @Test
+    void aRecoveryIsStillReportedAndAwaitedWhileTheLogIsReplayed() throws IOException {
+        follow();
+
+        report(SECOND, successor, epoch);
+
+        assertThat(check().orElseThrow()).contains("waiting");
+        assertThat(check(cluster.group, epoch))
+                .as("if this node has carried it out")
+                .isEmpty();
+    }
+
+    @Test
     void aNodeWaitsWhileTheSeedIsOffButNotOnceItIsBeingRemoved() throws IOException {
-        reportRecovery(SECOND);
+        report(SECOND, successor, epoch);
+        assertThat(check()).isPresent();
+
+        cluster.reports(SECOND).withdraw();
         assertThat(check()).isPresent();
 
         cluster.powerOff(SECOND);
@@ -69,20 +96,35 @@ class ReportedRecoveriesTest {
 
     @Test
     void neitherAWorkerNorAnOverruledRecoveryMakesANodeWait() throws IOException {
-        reportRecovery(WORKER);
+        report(WORKER, successor, epoch);
         assertThat(check()).isEmpty();
 
-        reportRecovery(SECOND);
+        report(SECOND, successor, epoch);
+        cluster.group.onTakeover(takeover, SECOND.host());
         cluster.group.takeOver(Actor.SYSTEM);
         assertThat(check()).isEmpty();
     }
 
     @Test
-    void aNodeDoesNotWaitForARecoveryThatItHasCarriedOut() throws IOException {
-        cluster.group.yieldTo(takeover);
-        reportRecovery(FIRST);
-        reportRecovery(SECOND);
+    void aNodeWaitsForARivalsRecoveryUntilTheSeedFollowsIt() throws IOException {
+        MemoryGroup rival = cluster.takeOver(WORKER);
+        commitRecovery(successor);
 
-        assertThat(check()).isEmpty();
+        report(SECOND, successor, epoch);
+        assertThat(check(rival, 0).orElseThrow()).contains("link:follow", "link:takeover on host-b");
+
+        report(SECOND, rival, epoch);
+        assertThat(check(rival, 0)).isEmpty();
+    }
+
+    @Test
+    void twoNodesThatHaveRecoveredSeparatelyDoNotWaitForEachOther() throws IOException {
+        MemoryGroup rival = cluster.takeOver(WORKER);
+        commitRecovery(rival);
+        commitRecovery(successor);
+
+        report(SECOND, successor, epoch);
+
+        assertThat(check(rival, state(rival).epoch())).isEmpty();
     }
 }

@@ -176,14 +176,14 @@ class StatusRulesTest {
         cluster.report(FIRST, EtcdState.LEADER);
         assertThat(status().quorumLost()).as("after a recovery").isFalse();
 
-        cluster.reports(FIRST).publish(NodeReports.Report.NONE);
+        cluster.reports(FIRST).withdraw();
         assertThat(status().quorumLost()).as("before etcd has started").isFalse();
     }
 
     @Test
     void theQuorumIsLostIfAllReachableMembersAreStoppedByARecovery() throws IOException {
         NodeReports.Report stopped =
-                new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, 0, "");
+                new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, "");
         for (Peer node : List.of(FIRST, SECOND, THIRD)) {
             cluster.reports(node).publish(stopped);
         }
@@ -192,7 +192,7 @@ class StatusRulesTest {
         cluster.powerOff(THIRD);
         assertThat(status().quorumLost()).as("if the seed is lost").isTrue();
 
-        cluster.reports(SECOND).publish(NodeReports.Report.NONE);
+        cluster.reports(SECOND).withdraw();
         assertThat(status().quorumLost()).as("while the seed's agent starts").isFalse();
     }
 
@@ -221,7 +221,7 @@ class StatusRulesTest {
     void aReadyConditionWithoutACurrentLeaseIsUnknown() throws IOException {
         Map<String, ComponentState> running =
                 cluster.reports(WORKER).snapshot().of(WORKER).components();
-        cluster.reports(WORKER).publish(new NodeReports.Report(running, EtcdState.UNKNOWN, false, 0, "No lease"));
+        cluster.reports(WORKER).publish(new NodeReports.Report(running, EtcdState.UNKNOWN, false, "No lease"));
 
         assertThat(problems()).containsExactly("host-c: No lease");
         assertThat(status().nodes().get(3).condition()).isEqualTo("Unknown");
@@ -260,7 +260,7 @@ class StatusRulesTest {
 
     @Test
     void aMissingDaemonIsAProblemEvenIfItsNodeReportsNone() throws IOException {
-        cluster.reports(WORKER).publish(new NodeReports.Report(Map.of(), EtcdState.UNKNOWN, true, 0, ""));
+        cluster.reports(WORKER).publish(new NodeReports.Report(Map.of(), EtcdState.UNKNOWN, true, ""));
 
         assertThat(problems()).singleElement().asString().contains("host-c", "not started");
         assertThat(status().nodes().get(3).components())
@@ -323,8 +323,7 @@ class StatusRulesTest {
     @CsvSource({"STARTING, false", "UNHEALTHY, false", "FAILED, true", "WAITING, true"})
     void aMemberWithAProcessCanStillRestoreTheQuorum(ComponentState second, boolean lost) throws IOException {
         cluster.report(FIRST, EtcdState.NO_QUORUM);
-        cluster.reports(SECOND)
-                .publish(new NodeReports.Report(Map.of("etcd", second), EtcdState.UNKNOWN, false, 0, ""));
+        cluster.reports(SECOND).publish(new NodeReports.Report(Map.of("etcd", second), EtcdState.UNKNOWN, false, ""));
         cluster.powerOff(THIRD);
 
         assertThat(status().quorumLost()).isEqualTo(lost);
