@@ -49,32 +49,31 @@ final class ReportedRecoveries {
     Optional<String> checkSuperseded(NodeSpec spec, RecoveryState known, long carriedOut) {
         for (Peer node : spec.controlPlane()) {
             long epoch = epochs.getOrDefault(node.host(), 0L);
-            if (spec.isLeaving(node) || !Epochs.replaces(epoch, carriedOut)) {
-                continue;
-            }
-            String host = known.group().name(node.host());
-            Optional<String> advice = adviceFor(epoch, known, host);
-            if (advice.isPresent()) {
-                return Optional.of(host + " reports a recovery of etcd. " + advice.get());
+            if (!spec.isLeaving(node) && Epochs.replaces(epoch, carriedOut) && supersedes(epoch, known)) {
+                GroupView group = known.group();
+                return Optional.of(group.name(node.host()) + " reports a recovery of etcd. " + advice(epoch, group));
             }
         }
         return Optional.empty();
     }
 
-    /** Returns empty if the group has the recovery, has overruled it by a later takeover, or has a rival of its own. */
-    private static Optional<String> adviceFor(long epoch, RecoveryState known, String host) {
+    /** Returns false if the group has the recovery, has overruled it by a later takeover, or has a rival of its own. */
+    private static boolean supersedes(long epoch, RecoveryState known) {
         GroupView group = known.group();
-        if (Epochs.generation(epoch) > group.generation()) {
-            return Optional.of("Run link:follow on this node. Its own etcd data is then set aside");
-        }
-        if (!known.hasReached(epoch)) {
-            return Optional.of("This node is waiting for the group's state");
+        if (Epochs.generation(epoch) > group.generation() || !known.hasReached(epoch)) {
+            return true;
         }
         boolean fromRival = Epochs.generation(epoch) == group.generation() && !Epochs.isFrom(group, epoch);
-        if (fromRival && !Epochs.isFrom(group, known.epoch())) {
-            return Optional.of(
-                    "Run link:follow on this node. If that is refused, run link:takeover on " + host + " first");
+        return fromRival && !Epochs.isFrom(group, known.epoch());
+    }
+
+    private static String advice(long epoch, GroupView group) {
+        if (group.claim().isPresent()) {
+            return "Run link:follow on this node. Its own etcd data is then set aside";
         }
-        return Optional.empty();
+        if (Epochs.isFrom(group, epoch) || !group.hasState()) {
+            return "This node is waiting for the group's state";
+        }
+        return "This node follows another leader. See \"Recover from a lost quorum\" in the Kubernetes guide";
     }
 }

@@ -78,9 +78,12 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                     "",
                     "The other control-plane nodes set their etcd data aside and join again, now or when they return. If one keeps its old leader, run link:follow on it");
         }
-        if (job.phase() == RecoveryJob.Phase.TAKING_OVER && spec.controlPlane().size() > 2) {
+        long unreachable = spec.controlPlane().stream()
+                .filter(node -> !seed.hosts().reports().isReachable(node))
+                .count();
+        if (unreachable > spec.controlPlane().size() / 2) {
             plan.warning(
-                    "Two lost control-plane nodes can form their old quorum and run the old pods. Make sure that they are off, and let each join before you start the next. If you forget them, erase their disks before you connect them again");
+                    "The lost control-plane nodes can form their old quorum and run the old pods. Make sure that they are off, and let each join before you start the next. If you forget them, erase their disks before you connect them again");
         }
         plan.stays("The data in volumes");
         if (anotherIsRunning) {

@@ -49,11 +49,6 @@ class ReportedRecoveriesTest {
         return check(cluster.group, 0);
     }
 
-    private void follow() throws IOException {
-        cluster.group.onTakeover(takeover, SECOND.host());
-        cluster.group.yieldTo(takeover);
-    }
-
     @Test
     void aNodeWaitsFromTheCommitOfARecoveryUntilItFollows() throws IOException {
         report(SECOND, successor, 0);
@@ -61,15 +56,19 @@ class ReportedRecoveriesTest {
 
         commitRecovery(successor);
         report(SECOND, successor, 0);
+        assertThat(check().orElseThrow()).as("link:follow needs a claim").contains("host-b", "guide");
+
+        cluster.group.onTakeover(takeover, SECOND.host());
         assertThat(check().orElseThrow()).contains("host-b", "link:follow");
 
-        follow();
+        cluster.group.yieldTo(takeover);
         assertThat(check()).isEmpty();
     }
 
     @Test
     void aRecoveryIsStillReportedAndAwaitedWhileTheLogIsReplayed() throws IOException {
-        follow();
+        cluster.group.onTakeover(takeover, SECOND.host());
+        cluster.group.yieldTo(takeover);
 
         report(SECOND, successor, epoch);
 
@@ -111,7 +110,7 @@ class ReportedRecoveriesTest {
         commitRecovery(successor);
 
         report(SECOND, successor, epoch);
-        assertThat(check(rival, 0).orElseThrow()).contains("link:follow", "link:takeover on host-b");
+        assertThat(check(rival, 0).orElseThrow()).contains("another leader");
 
         report(SECOND, rival, epoch);
         assertThat(check(rival, 0)).isEmpty();
