@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
 /** Runs short-lived operating system commands. */
 public final class SystemProgram {
-    private static final int TIMEOUT = 60; // seconds
+    /** The time that a program gets unless the caller sets another. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private SystemProgram() {}
 
@@ -29,15 +31,21 @@ public final class SystemProgram {
     /** Like {@link #run}, but returns the output without surrounding white space. */
     public static String query(String command, List<String> commandLine, IntPredicate ignoredExitCode)
             throws IOException {
+        return query(command, commandLine, ignoredExitCode, TIMEOUT);
+    }
+
+    /** Like {@link #query(String, List, IntPredicate)}, but with the given timeout. */
+    public static String query(String command, List<String> commandLine, IntPredicate ignoredExitCode, Duration timeout)
+            throws IOException {
         Path output = Files.createTempFile("bowline-command", null);
         try {
             Process process = new ProcessBuilder(commandLine)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            if (!process.waitFor(TIMEOUT, TimeUnit.SECONDS)) {
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(command + " timed out after " + TIMEOUT + " s");
+                throw new IOException(command + " timed out after " + timeout.toSeconds() + " s");
             }
             int code = process.exitValue();
             String text = Files.readString(output, StandardCharsets.ISO_8859_1).strip();

@@ -3,6 +3,7 @@ package org.bowline.driver.kubernetes.client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,10 +30,15 @@ public final class HostPrograms {
      * @throws IOException if the program is missing or fails; the message contains the last line of its output
      */
     public static String run(Object program, Object... arguments) throws IOException {
+        return runWithin(SystemProgram.TIMEOUT, program, arguments);
+    }
+
+    /** Like {@link #run}, but with the given timeout. */
+    public static String runWithin(Duration timeout, Object program, Object... arguments) throws IOException {
         Path file = find(program.toString()).orElseThrow(() -> new IOException(program + " is not installed"));
         List<String> words = Stream.concat(Stream.of(file), Stream.of(arguments))
                 .map(Object::toString)
                 .toList();
-        return SystemProgram.query(file.getFileName().toString(), words, code -> false);
+        return SystemProgram.query(file.getFileName().toString(), words, code -> false, timeout);
     }
 }

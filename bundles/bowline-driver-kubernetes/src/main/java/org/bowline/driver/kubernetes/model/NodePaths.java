@@ -36,6 +36,11 @@ public record NodePaths(Path root) {
         return root.resolve("node");
     }
 
+    /** Returns etcd's data directory. */
+    public Path etcd() {
+        return node().resolve("etcd");
+    }
+
     /** Returns the file with the cluster's keys, which only control-plane nodes have. */
     public Path keys() {
         return node().resolve("keys.json");

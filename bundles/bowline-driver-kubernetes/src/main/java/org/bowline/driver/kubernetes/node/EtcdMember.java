@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
  * {@link #hasCompleteData}.
  */
 final class EtcdMember {
+    /** The database file, relative to etcd's data directory. */
+    static final String DATABASE = "member/snap/db";
+
     private static final Logger LOG = LoggerFactory.getLogger(EtcdMember.class);
     private static final Duration JOIN_RETRY = Duration.ofSeconds(10);
 
@@ -73,7 +76,7 @@ final class EtcdMember {
         this.paths = paths;
         this.controlPlane = controlPlane;
         this.config = config;
-        data = paths.node().resolve("etcd");
+        data = paths.etcd();
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
@@ -163,7 +166,7 @@ final class EtcdMember {
 
     /** Returns the member's database, which an interrupted recovery may have set aside. The file may not exist. */
     private Path database(Recovery recovery) {
-        return (hasData() ? data : aside(recovery, "")).resolve("member/snap/db");
+        return (hasData() ? data : aside(recovery, "")).resolve(DATABASE);
     }
 
     private Path aside(Recovery recovery, String suffix) {
@@ -201,7 +204,7 @@ final class EtcdMember {
         if (HostPrograms.run(program, "snapshot", "restore", "--help").contains("--bump-revision")) {
             arguments.addAll(List.of("--bump-revision", REVISION_BUMP, "--mark-compacted"));
         }
-        HostPrograms.run(program, arguments.toArray());
+        HostPrograms.runWithin(EtcdSnapshots.timeoutFor(source), program, arguments.toArray());
     }
 
     /**

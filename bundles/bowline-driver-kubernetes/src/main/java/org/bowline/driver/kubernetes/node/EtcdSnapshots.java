@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.process.FileTree;
+import org.bowline.base.process.SystemProgram;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -20,6 +21,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 public final class EtcdSnapshots {
     private static final Duration INTERVAL = Duration.ofHours(6);
     private static final int RETAINED = 8; // for each reason
+    private static final long SLOWEST_COPY = 5 << 20; // bytes per second; 8 minutes for etcd's quota of 2 GiB
     private static final Pattern NAME = Pattern.compile("(\\d{6})-([a-z-]+)");
 
     private final NodePaths paths;
@@ -52,7 +54,7 @@ public final class EtcdSnapshots {
     }
 
     /**
-     * Takes a snapshot, and deletes the oldest ones with the same reason. Blocks for up to a minute.
+     * Takes a snapshot, and deletes the oldest ones with the same reason. Blocks for up to {@link #timeoutFor}.
      *
      * @param reason lower-case words joined by hyphens
      */
@@ -62,7 +64,8 @@ public final class EtcdSnapshots {
                 before.isEmpty() ? 1 : Integer.parseInt(before.get(0).name().split("-")[0]) + 1;
         Files.createDirectories(file(""));
         Path config = NodePaths.CONFIG;
-        HostPrograms.run(
+        HostPrograms.runWithin(
+                timeoutFor(paths.etcd().resolve(EtcdMember.DATABASE)),
                 paths.bin().resolve("etcdctl"),
                 "--endpoints",
                 Etcd.URL,
@@ -80,6 +83,11 @@ public final class EtcdSnapshots {
             Files.delete(file(old.name()));
         }
         return list().get(0);
+    }
+
+    /** Returns how long saving or restoring a database may take. The file need not exist. */
+    static Duration timeoutFor(Path database) {
+        return SystemProgram.TIMEOUT.plusSeconds(database.toFile().length() / SLOWEST_COPY);
     }
 
     /** Takes the scheduled snapshot if it is due. */

@@ -6,6 +6,8 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.node.EtcdRules.Start;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class EtcdRulesTest {
 
@@ -82,5 +85,17 @@ class EtcdRulesTest {
                 .extracting(EtcdSnapshot::name)
                 .containsExactly("2-scheduled");
         assertThat(EtcdSnapshots.expired(snapshots, "manual")).isEmpty();
+    }
+
+    @Test
+    void aLargeDatabaseGetsMoreTimeToBeSavedOrRestored(@TempDir Path directory) throws IOException {
+        Path database = directory.resolve("db");
+        assertThat(EtcdSnapshots.timeoutFor(database)).isEqualTo(Duration.ofMinutes(1));
+
+        try (RandomAccessFile sparse = new RandomAccessFile(database.toFile(), "rw")) {
+            sparse.setLength(2L << 30);
+        }
+
+        assertThat(EtcdSnapshots.timeoutFor(database)).isBetween(Duration.ofMinutes(7), Duration.ofMinutes(8));
     }
 }
