@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -140,9 +141,12 @@ final class EtcdMember {
         Path source = recovery.snapshot().isEmpty() ? database(recovery) : snapshots.file(recovery.snapshot());
         boolean seed =
                 EtcdRules.becomesSeed(recovery, spec.self().host(), Files.isRegularFile(source), state.joining());
-        Path restored = data.resolveSibling("etcd.restored");
-        FileTree.delete(restored);
+        Path attempts = data.resolveSibling("etcd.restored");
+        FileTree.delete(attempts);
         if (seed) {
+            // The restore of a previous agent may still be running, and must not write to this one's files.
+            Path restored =
+                    Files.createDirectories(attempts).resolve(UUID.randomUUID().toString());
             try {
                 restore(spec, recovery, programs, source, restored);
                 // Saved first, so that the restored data never serves unfenced, and a failure sets nothing aside.
@@ -150,7 +154,7 @@ final class EtcdMember {
                 setAside(recovery);
                 AtomicFiles.move(restored, data);
             } finally {
-                FileTree.delete(restored); // a failed attempt may have filled the disk
+                FileTree.delete(attempts); // a failed attempt may have filled the disk
             }
         } else {
             String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
