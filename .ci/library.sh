@@ -9,10 +9,11 @@ passed=.ci/passed/$gate # has a file for each step that passed, with its duratio
 steps=()
 declare -A commands
 
-# The classes of the profiles slow and netns that .ci/run runs. .ci/full runs the others.
+# The classes of the profiles slow and netns that .ci/run runs. .ci/full runs the others. Those include TakeoverSlowIT
+# and KillLinkSlowIT, because the group and pairing modules test takeovers and interrupted links in the default build.
 essential=(
-    BackupSlowIT StorePowerCutNetnsIT PurgeNetnsIT TakeoverSlowIT # data
-    KillLinkSlowIT UnlinkSlowIT                                   # linking
+    BackupSlowIT StorePowerCutNetnsIT PurgeNetnsIT                # data
+    UnlinkSlowIT                                                  # linking
     UpdateSlowIT AgentUpdateSlowIT ModuleReplacementSlowIT        # updates
     HostileSlowIT RouteAttackSlowIT UsersSlowIT IsolationNetnsIT  # security
 )
