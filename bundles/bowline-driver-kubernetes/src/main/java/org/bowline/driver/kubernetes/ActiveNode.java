@@ -35,6 +35,7 @@ final class ActiveNode {
     private static final Duration NETWORK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(30); // leaves the CPU to starting daemons
     private static final Duration SNAPSHOT_CHECK = Duration.ofMinutes(10); // the schedule uses a clock that can jump
+    private static final Duration RESYNC_INTERVAL = Duration.ofMinutes(10); // changes wake the controllers sooner
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration SNAPSHOT_RETRY = Duration.ofSeconds(15);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
@@ -55,6 +56,7 @@ final class ActiveNode {
     private final Attempts attempts = new Attempts();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
+    private final ReconcileLoop snapshotLoop = new ReconcileLoop("bowline-kubernetes-snapshot", this::snapshotRound);
     private final List<Subscription> watches;
     private volatile NodeSpec spec;
 
@@ -62,7 +64,7 @@ final class ActiveNode {
     private @Nullable Topology lastTopology;
     private @Nullable Intent lastIntent;
 
-    // Confined to the control thread.
+    // Confined to the snapshot thread.
     private final Backoff snapshotCheck = new Backoff(System::nanoTime, SNAPSHOT_RETRY, SNAPSHOT_RETRY);
 
     /** @param changes notified when the cached objects change; this class adds the changes of the topology */
@@ -91,6 +93,9 @@ final class ActiveNode {
         networkLoop.start();
         lostHosts.start();
         controlLoop.start();
+        if (spec.isControlPlane()) {
+            snapshotLoop.start();
+        }
     }
 
     void update(NodeSpec next) {
@@ -103,6 +108,7 @@ final class ActiveNode {
         networkLoop.close(STOP_TIMEOUT);
         lostHosts.close(STOP_TIMEOUT);
         controlLoop.close(STOP_TIMEOUT);
+        snapshotLoop.close(STOP_TIMEOUT);
     }
 
     /** Returns whether this is the preferred node among those whose API server is ready. */
@@ -139,12 +145,17 @@ final class ActiveNode {
         if (!now.isControlPlane()) {
             return ReconcileLoop.IDLE;
         }
+        boolean done = !isActing(now) || runControllers(now);
+        return done ? RESYNC_INTERVAL : RETRY_DELAY; // each failed step has its own backoff
+    }
+
+    /** Has its own thread, because saving a large database takes minutes. */
+    private Duration snapshotRound() {
         if (snapshotCheck.isDue()) {
             boolean checked = servesApi() && attempts.run("take an etcd snapshot", node.snapshots()::takeIfDue);
             snapshotCheck.pauseFor(checked ? SNAPSHOT_CHECK : SNAPSHOT_RETRY);
         }
-        boolean done = !isActing(now) || runControllers(now);
-        return done ? snapshotCheck.remaining() : RETRY_DELAY; // each failed step has its own backoff
+        return snapshotCheck.remaining();
     }
 
     private boolean runControllers(NodeSpec now) {
