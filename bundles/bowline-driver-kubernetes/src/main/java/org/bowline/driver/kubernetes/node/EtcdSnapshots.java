@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.process.FileTree;
@@ -62,7 +63,23 @@ public final class EtcdSnapshots {
         List<EtcdSnapshot> before = list();
         int number =
                 before.isEmpty() ? 1 : Integer.parseInt(before.get(0).name().split("-")[0]) + 1;
-        Files.createDirectories(file(""));
+        Path snapshot = file("%06d-%s".formatted(number, reason));
+        // A save from before a restart or an update may still be running, and must not write to this one's file.
+        Path attempt = FileTree.stage(snapshot).resolve(UUID.randomUUID().toString());
+        try {
+            Path saved = Files.createDirectory(attempt).resolve("snapshot");
+            save(saved);
+            AtomicFiles.move(saved, snapshot);
+        } finally {
+            FileTree.delete(attempt); // a failed attempt may have filled the disk
+        }
+        for (EtcdSnapshot old : expired(list(), reason)) {
+            Files.delete(file(old.name()));
+        }
+        return list().get(0);
+    }
+
+    private void save(Path target) throws IOException {
         Path config = NodePaths.CONFIG;
         HostPrograms.runWithin(
                 timeoutFor(paths.etcd().resolve(EtcdMember.DATABASE)),
@@ -77,12 +94,7 @@ public final class EtcdSnapshots {
                 config.resolve("node.key"),
                 "snapshot",
                 "save",
-                file("partial"));
-        AtomicFiles.move(file("partial"), file("%06d-%s".formatted(number, reason)));
-        for (EtcdSnapshot old : expired(list(), reason)) {
-            Files.delete(file(old.name()));
-        }
-        return list().get(0);
+                target);
     }
 
     /** Returns how long saving or restoring a database may take. The file need not exist. */
@@ -91,7 +103,7 @@ public final class EtcdSnapshots {
     }
 
     /** Takes the scheduled snapshot if it is due. */
-    public void takeIfDue() throws IOException {
+    public synchronized void takeIfDue() throws IOException {
         if (isDue(list(), Instant.now())) {
             take("scheduled");
         }

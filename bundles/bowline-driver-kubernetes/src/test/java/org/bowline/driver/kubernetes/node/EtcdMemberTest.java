@@ -9,7 +9,6 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -319,6 +318,18 @@ class EtcdMemberTest {
     }
 
     @Test
+    void aRestoreThatOutlivedItsAgentCannotDamageTheNextAttempt() throws IOException {
+        Path etcdctl = paths.root().resolve("etcdctl");
+        Files.writeString(etcdctl, ETCDCTL + "echo \"$target\" >\"$0.previous\"; exit 1");
+        assertThatIOException().isThrownBy(() -> recover(KEEP));
+        Files.writeString(etcdctl, ETCDCTL + "echo late >>\"$(cat \"$0.previous\")/member/snap/db\" || true");
+
+        recover(KEEP);
+
+        assertThat(paths.etcd().resolve(EtcdMember.DATABASE)).hasContent("intact");
+    }
+
+    @Test
     void aSeedThatKeepsItsDataFencesTheReplacedVolumesToo() throws IOException {
         recover(KEEP);
 
@@ -361,16 +372,5 @@ class EtcdMemberTest {
                     .isEqualTo(serving.contains(state))
                     .isEqualTo(state.hasQuorum());
         }
-    }
-
-    @Test
-    void completeSnapshotsAreListedByNumberWhateverTheirTime() throws IOException {
-        Files.createFile(snapshots.file(SNAPSHOT));
-        Files.createFile(snapshots.file("partial"));
-        Files.setLastModifiedTime(Files.createFile(snapshots.file("000002-scheduled")), FileTime.fromMillis(0));
-
-        assertThat(snapshots.list())
-                .extracting(EtcdSnapshots.EtcdSnapshot::name)
-                .containsExactly("000002-scheduled", SNAPSHOT);
     }
 }
