@@ -38,6 +38,11 @@ public final class Epochs {
         return generation(one) == generation(other) && one / PER_GROUP != other / PER_GROUP;
     }
 
+    /** Returns whether the recovery was requested in a rival of this group. */
+    static boolean isFromRival(GroupView group, long epoch) {
+        return areRivals(base(group), epoch);
+    }
+
     /** Returns whether an epoch from the group's state replaces a node's. A log that is replayed shows earlier ones. */
     static boolean replaces(long requested, long local) {
         return requested > local || areRivals(requested, local);

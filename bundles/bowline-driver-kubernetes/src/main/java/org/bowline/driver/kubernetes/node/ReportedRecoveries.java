@@ -63,8 +63,7 @@ final class ReportedRecoveries {
         if (Epochs.generation(epoch) > group.generation() || !known.hasReached(epoch)) {
             return true;
         }
-        boolean fromRival = Epochs.generation(epoch) == group.generation() && !Epochs.isFrom(group, epoch);
-        return fromRival && !Epochs.isFrom(group, known.epoch());
+        return Epochs.isFromRival(group, epoch) && !Epochs.isFrom(group, known.epoch());
     }
 
     private static String advice(long epoch, GroupView group) {
