@@ -354,7 +354,7 @@ class RecoveriesTest {
     @Test
     void aPlanNamesWhatIsLostAndAppliesToOneCluster() throws IOException {
         Plan restore = recoveries.plan(SNAPSHOT);
-        assertThat(restore.warnings()).asString().contains("later changes");
+        assertThat(restore.warnings().toString()).contains("later changes").doesNotContain("old quorum");
         assertThat(restore.changes())
                 .asString()
                 .contains("set their etcd data aside")
