@@ -3,13 +3,10 @@ package org.bowline.driver.kubernetes.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
@@ -51,13 +48,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
-    private static final List<String> CONTROL_PLANE =
-            List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
-    private static final List<String> WORKER = List.of("containerd", "kubelet", "kube-proxy");
-
-    /** The daemons in dependency order, so the first one with a problem is the root cause. */
-    private static final List<String> DAEMONS =
-            Stream.concat(CONTROL_PLANE.stream(), WORKER.stream()).toList();
 
     private final NodePaths paths;
     private final Bundles bundles;
@@ -71,7 +61,7 @@ public final class LocalNode {
     private final ReportedRecoveries reportedRecoveries;
     private final ApiConnection connection;
     private final StorageFence fence;
-    private final Map<String, Daemon> daemons = new LinkedHashMap<>();
+    private final Daemons daemons;
     private volatile @Nullable NodeHttpClient http;
     private volatile @Nullable Etcd etcd;
     private EtcdState etcdState = EtcdState.UNKNOWN;
@@ -97,14 +87,12 @@ public final class LocalNode {
         member = new EtcdMember(paths, controlPlane, yaml -> NodePaths.writeConfig("etcd.yaml", yaml));
         snapshots = new EtcdSnapshots(paths);
         runtime = new ContainerRuntime(paths);
-        for (String name : DAEMONS) {
-            daemons.put(name, new Daemon(paths, name));
-        }
+        daemons = new Daemons(paths);
     }
 
     /** Returns the names of the daemons that a role runs, in dependency order. */
     public static List<String> daemons(NodeRole role) {
-        return role == NodeRole.WORKER ? WORKER : DAEMONS;
+        return Daemons.namesFor(role);
     }
 
     /**
@@ -124,18 +112,14 @@ public final class LocalNode {
             boolean waitsForSeed =
                     member.isJoining() || dueRecovery(spec, recovery).isPresent();
             etcdState = waitsForSeed ? EtcdState.NO_QUORUM : EtcdState.UNKNOWN; // see ClusterHosts.quorumLost
-            for (Daemon daemon : daemons.values()) {
-                daemon.checkAgain();
-            }
+            daemons.checkAgain();
             publish(spec, String.valueOf(e.getMessage()));
             throw e;
         }
     }
 
     private void publish(NodeSpec spec, String problem) {
-        Map<String, ComponentState> states = new TreeMap<>();
-        daemons(spec.self().role())
-                .forEach(name -> states.put(name, daemon(name).state()));
+        Map<String, ComponentState> states = daemons.states(spec.self().role());
         reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), problem));
     }
 
@@ -149,7 +133,7 @@ public final class LocalNode {
         runtime.prepare();
         NodeConfiguration files = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
         Map<String, Object> values = files.values();
-        boolean containerd = daemon("containerd").run(current, values, files.containerd(), runtime::problem);
+        boolean containerd = daemons.get("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
         NodeHttpClient client = connect(spec);
         Optional<String> noApi = spec.isControlPlane()
@@ -159,7 +143,7 @@ public final class LocalNode {
             restartAfterRestore(spec, recovery);
         }
         if (Files.exists(PodNetwork.RULES_FLUSHED)) {
-            daemon("kube-proxy").stop();
+            daemons.get("kube-proxy").stop();
             Files.delete(PodNetwork.RULES_FLUSHED);
         }
         // After a recovery, the kubelet and kube-proxy must discard what they have cached.
@@ -174,12 +158,13 @@ public final class LocalNode {
         if (noApi.isEmpty() && spec.isControlPlane()) {
             connection.open();
         }
-        if (noApi.isEmpty() && daemon("kubelet").state() == ComponentState.RUNNING) {
+        if (noApi.isEmpty() && daemons.get("kubelet").state() == ComponentState.RUNNING) {
             readiness = NodeReadiness.read(
                     client, spec.self().name(), current.manifest().version(), Instant.now());
         }
-        Optional<String> problem =
-                noApi.or(() -> firstProblem(DAEMONS)).or(readiness::problem).or(() -> NodeReadiness.checkDns(spec));
+        Optional<String> problem = noApi.or(() -> daemons.firstProblem(Daemons.ALL))
+                .or(readiness::problem)
+                .or(() -> NodeReadiness.checkDns(spec));
         if (problem.isEmpty()) {
             FileTree.keepOnly(current.directory());
         }
@@ -196,7 +181,7 @@ public final class LocalNode {
         Bundles.Programs current = programs;
         if (current == null || !current.content().equals(content)) {
             current = bundles.unpack(content, spec.self().role());
-            ProcessSupervisor old = daemon("etcd").supervisor();
+            ProcessSupervisor old = daemons.get("etcd").supervisor();
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
                 if (etcd().state().hasQuorum()) {
@@ -232,12 +217,12 @@ public final class LocalNode {
         Optional<Recovery> due = dueRecovery(spec, recovery);
         if (due.isPresent()) {
             connection.close();
-            stopDaemons(CONTROL_PLANE);
+            daemons.stop(Daemons.CONTROL_PLANE);
             member.recover(spec, due.get(), current, snapshots);
         }
         etcdState = EtcdState.UNKNOWN;
-        member.configure(spec, daemon("etcd"));
-        boolean stored = daemon("etcd").run(current, values, "", () -> {
+        member.configure(spec, daemons.get("etcd"));
+        boolean stored = daemons.get("etcd").run(current, values, "", () -> {
             etcdState = etcd().state();
             return member.advance(spec, etcdState, fence);
         });
@@ -250,25 +235,17 @@ public final class LocalNode {
         if (served && member.isCurrent(recovery.epoch())) {
             reports.publishEpoch(recovery.epoch());
         }
-        return superseded.or(() -> firstProblem(List.of("etcd", "kube-apiserver")));
+        return superseded.or(() -> daemons.firstProblem(List.of("etcd", "kube-apiserver")));
     }
 
     private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)
             throws IOException {
         Daemon.Probe probe = () -> Objects.requireNonNull(http).probe(health);
         if (allowed) {
-            return daemon(name).run(Objects.requireNonNull(programs), values, configuration, probe);
+            return daemons.get(name).run(Objects.requireNonNull(programs), values, configuration, probe);
         }
-        daemon(name).hold(probe);
+        daemons.get(name).hold(probe);
         return false;
-    }
-
-    private Optional<String> firstProblem(List<String> names) {
-        return names.stream()
-                .map(this::daemon)
-                .filter(daemon -> daemon.state() != ComponentState.RUNNING && daemon.state() != ComponentState.WAITING)
-                .map(Daemon::problem)
-                .findFirst();
     }
 
     /**
@@ -282,7 +259,7 @@ public final class LocalNode {
             if (bootTime.jump() < 0) {
                 stopContainers();
             }
-            stopDaemons(DAEMONS.subList(1, DAEMONS.size()));
+            daemons.stop(Daemons.ALL.subList(1, Daemons.ALL.size()));
         }
         bootTime.record();
     }
@@ -305,7 +282,7 @@ public final class LocalNode {
             String activity = "Restarting the containers, because etcd was restored";
             LOG.info(activity);
             publish(spec, activity);
-            daemon("kube-proxy").stop(); // it may have cached the old API's objects under the same revisions
+            daemons.get("kube-proxy").stop(); // it may have cached the old API's objects under the same revisions
             stopContainers();
             throw new NotReadyException(activity);
         }
@@ -317,7 +294,7 @@ public final class LocalNode {
         connection.close();
         network.releaseVirtualIp();
         stopContainers();
-        stopDaemons(DAEMONS);
+        daemons.stop(Daemons.ALL);
         if (erase) {
             runtime.erase();
             network.remove();
@@ -329,16 +306,10 @@ public final class LocalNode {
     }
 
     private void stopContainers() throws IOException {
-        daemon("kubelet").stop();
+        daemons.get("kubelet").stop();
         runtime.terminate();
-        daemon("containerd").stop();
+        daemons.get("containerd").stop();
         runtime.kill();
-    }
-
-    private void stopDaemons(List<String> names) throws IOException {
-        for (int i = names.size() - 1; i >= 0; i--) {
-            daemon(names.get(i)).stop();
-        }
     }
 
     /** Stops supervising, but leaves everything running. */
@@ -346,23 +317,21 @@ public final class LocalNode {
         connection.close();
         Optional.ofNullable(http).ifPresent(NodeHttpClient::close);
         Optional.ofNullable(etcd).map(Etcd::client).ifPresent(NodeHttpClient::close);
-        for (Daemon daemon : daemons.values()) {
-            daemon.supervisor().detach();
-        }
+        daemons.detach();
     }
 
     /** Returns whether a daemon has exited and is being restarted. */
     public boolean isCrashing() {
-        return daemons.values().stream().anyMatch(daemon -> daemon.state() == ComponentState.FAILED);
+        return daemons.isCrashing();
     }
 
     /** Returns a page of a daemon's log; see {@link org.bowline.api.cluster.RoleDriver#logs}. */
     public LogPage logs(String name, int lines, String after) throws IOException {
-        if (!DAEMONS.contains(name)) {
+        if (!Daemons.ALL.contains(name)) {
             throw new RefusedException(
-                    Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", DAEMONS));
+                    Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", Daemons.ALL));
         }
-        return daemon(name).supervisor().logs(lines, after, "");
+        return daemons.get(name).supervisor().logs(lines, after, "");
     }
 
     public NodePaths paths() {
@@ -392,9 +361,5 @@ public final class LocalNode {
     /** Returns whether this node's etcd has completed the recovery. */
     public boolean hasRecovered(long epoch) {
         return member.isCurrent(epoch);
-    }
-
-    private Daemon daemon(String name) {
-        return Objects.requireNonNull(daemons.get(name));
     }
 }

@@ -1,0 +1,83 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.NodePaths;
+
+/** The daemons of a node, by name. Confined to the reconcile thread, except for {@link #get}. */
+final class Daemons {
+    static final List<String> CONTROL_PLANE =
+            List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+    private static final List<String> WORKER = List.of("containerd", "kubelet", "kube-proxy");
+
+    /** In dependency order, so the first one with a problem is the root cause. */
+    static final List<String> ALL =
+            Stream.concat(CONTROL_PLANE.stream(), WORKER.stream()).toList();
+
+    private final Map<String, Daemon> byName = new LinkedHashMap<>();
+
+    /** Adopts the daemons that a previous agent left running. */
+    Daemons(NodePaths paths) throws IOException {
+        for (String name : ALL) {
+            byName.put(name, new Daemon(paths, name));
+        }
+    }
+
+    /** Returns the names of the daemons that a role runs, in dependency order. */
+    static List<String> namesFor(NodeRole role) {
+        return role == NodeRole.WORKER ? WORKER : ALL;
+    }
+
+    Daemon get(String name) {
+        return Objects.requireNonNull(byName.get(name));
+    }
+
+    Map<String, ComponentState> states(NodeRole role) {
+        Map<String, ComponentState> states = new TreeMap<>();
+        namesFor(role).forEach(name -> states.put(name, get(name).state()));
+        return states;
+    }
+
+    /** Returns the problem of the first of these daemons that is neither running nor waiting for another. */
+    Optional<String> firstProblem(List<String> names) {
+        return names.stream()
+                .map(this::get)
+                .filter(daemon -> daemon.state() != ComponentState.RUNNING && daemon.state() != ComponentState.WAITING)
+                .map(Daemon::problem)
+                .findFirst();
+    }
+
+    /** Returns whether a daemon has exited and is being restarted. */
+    boolean isCrashing() {
+        return byName.values().stream().anyMatch(daemon -> daemon.state() == ComponentState.FAILED);
+    }
+
+    /** See {@link Daemon#checkAgain}. */
+    void checkAgain() throws IOException {
+        for (Daemon daemon : byName.values()) {
+            daemon.checkAgain();
+        }
+    }
+
+    /** Stops these daemons in reverse order, and waits for each. */
+    void stop(List<String> names) throws IOException {
+        for (int i = names.size() - 1; i >= 0; i--) {
+            get(names.get(i)).stop();
+        }
+    }
+
+    /** Stops supervising, but leaves the daemons running. */
+    void detach() throws IOException {
+        for (Daemon daemon : byName.values()) {
+            daemon.supervisor().detach();
+        }
+    }
+}
