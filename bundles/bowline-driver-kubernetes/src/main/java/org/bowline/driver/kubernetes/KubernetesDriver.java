@@ -69,8 +69,8 @@ import org.slf4j.LoggerFactory;
  * Runs a node of upstream Kubernetes. The daemons and containers are independent of the agent: they keep running when
  * it is stopped, killed or updated, and the next driver adopts them.
  *
- * <p>While this host is a node, the driver owns two threads. {@code bowline-kubernetes-network} reacts to lost hosts,
- * and {@code bowline-kubernetes-control} runs the controllers, which may be slow.
+ * <p>While this host is a node, the driver's threads are named {@code bowline-kubernetes-*}. The network, the
+ * controllers and the etcd snapshots have separate ones, so that slow work cannot delay the reaction to a lost host.
  */
 @Component(service = {RoleDriver.class, KubernetesDriver.class})
 public final class KubernetesDriver implements RoleDriver {

@@ -2,13 +2,16 @@ package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.bowline.base.file.AtomicFiles;
@@ -17,12 +20,15 @@ import org.bowline.base.process.SystemProgram;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.spi.shell.CommandOutput;
 
 /** The etcd snapshots on this node. They are numbered, so their order does not depend on the clock. Thread-safe. */
 public final class EtcdSnapshots {
     private static final Duration INTERVAL = Duration.ofHours(6);
     private static final int RETAINED = 8; // for each reason
     private static final long SLOWEST_COPY = 5 << 20; // bytes per second; 8 minutes for etcd's quota of 2 GiB
+    private static final long RESERVE = 128 << 20; // bytes; etcd allocates its log in files of 64 MB
+    private static final String ATTEMPTS = "saving";
     private static final Pattern NAME = Pattern.compile("(\\d{6})-([a-z-]+)");
 
     private final NodePaths paths;
@@ -44,18 +50,27 @@ public final class EtcdSnapshots {
         List<EtcdSnapshot> found = new ArrayList<>();
         for (Path file : FileTree.children(file(""))) {
             if (NAME.matcher(file.getFileName().toString()).matches()) {
-                found.add(new EtcdSnapshot(
-                        file.getFileName().toString(),
-                        Files.getLastModifiedTime(file).toInstant().truncatedTo(ChronoUnit.SECONDS),
-                        Files.size(file)));
+                describe(file).ifPresent(found::add);
             }
         }
         found.sort(Comparator.comparing(EtcdSnapshot::name).reversed());
         return found;
     }
 
+    /** Returns empty if the file has just expired, or has been moved into a site backup. */
+    private static Optional<EtcdSnapshot> describe(Path file) throws IOException {
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            Instant takenAt = attributes.lastModifiedTime().toInstant().truncatedTo(ChronoUnit.SECONDS);
+            return Optional.of(new EtcdSnapshot(file.getFileName().toString(), takenAt, attributes.size()));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
     /**
-     * Takes a snapshot, and deletes the oldest ones with the same reason. Blocks for up to {@link #timeoutFor}.
+     * Takes a snapshot, and deletes the oldest ones with the same reason. Waits for a save that is already running, and
+     * then blocks for up to {@link #timeoutFor}.
      *
      * @param reason lower-case words joined by hyphens
      */
@@ -65,7 +80,10 @@ public final class EtcdSnapshots {
                 before.isEmpty() ? 1 : Integer.parseInt(before.get(0).name().split("-")[0]) + 1;
         Path snapshot = file("%06d-%s".formatted(number, reason));
         // A save from before a restart or an update may still be running, and must not write to this one's file.
-        Path attempt = FileTree.stage(snapshot).resolve(UUID.randomUUID().toString());
+        FileTree.delete(file(ATTEMPTS));
+        Path attempt = Files.createDirectories(file(ATTEMPTS))
+                .resolve(UUID.randomUUID().toString());
+        requireSpace(file(ATTEMPTS));
         try {
             Path saved = Files.createDirectory(attempt).resolve("snapshot");
             save(saved);
@@ -79,10 +97,23 @@ public final class EtcdSnapshots {
         return list().get(0);
     }
 
+    /** etcd's log is on the same disk, and etcd exits if it cannot write it. */
+    private void requireSpace(Path directory) throws IOException {
+        long needed = database().toFile().length() + RESERVE;
+        if (Files.getFileStore(directory).getUsableSpace() < needed) {
+            throw new IOException(
+                    "%s needs %s of free space for an etcd snapshot".formatted(file(""), CommandOutput.size(needed)));
+        }
+    }
+
+    private Path database() {
+        return paths.etcd().resolve(EtcdMember.DATABASE);
+    }
+
     private void save(Path target) throws IOException {
         Path config = NodePaths.CONFIG;
         HostPrograms.runWithin(
-                timeoutFor(paths.etcd().resolve(EtcdMember.DATABASE)),
+                timeoutFor(database()),
                 paths.bin().resolve("etcdctl"),
                 "--endpoints",
                 Etcd.URL,

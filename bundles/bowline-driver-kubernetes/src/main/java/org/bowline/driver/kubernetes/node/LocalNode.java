@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
+    private static final Duration SNAPSHOT_WAIT = Duration.ofSeconds(5); // enough for a typical database
 
     private final NodePaths paths;
     private final Bundles bundles;
@@ -56,6 +58,7 @@ public final class LocalNode {
     private final NodeCredentials credentials;
     private final EtcdMember member;
     private final EtcdSnapshots snapshots;
+    private final UpgradeSnapshot upgradeSnapshot;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
     private final ReportedRecoveries reportedRecoveries;
@@ -86,6 +89,7 @@ public final class LocalNode {
         credentials = new NodeCredentials(paths, controlPlane);
         member = new EtcdMember(paths, controlPlane, yaml -> NodePaths.writeConfig("etcd.yaml", yaml));
         snapshots = new EtcdSnapshots(paths);
+        upgradeSnapshot = new UpgradeSnapshot(snapshots, SNAPSHOT_WAIT);
         runtime = new ContainerRuntime(paths);
         daemons = new Daemons(paths);
     }
@@ -96,7 +100,8 @@ public final class LocalNode {
     }
 
     /**
-     * Takes one step towards the desired state. Blocks while programs are unpacked or daemons are stopped.
+     * Takes one step towards the desired state. Blocks while programs are unpacked, daemons are stopped, or etcd is
+     * restored.
      *
      * @return the root cause if the node is not fully working yet
      * @throws NotReadyException if the node has to wait for another node
@@ -189,12 +194,13 @@ public final class LocalNode {
                         throw new NotReadyException(
                                 "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
                     }
-                    snapshots.take("before-upgrade");
+                    upgradeSnapshot.require();
                 }
             }
             bundles.activate(current);
             programs = current;
         }
+        upgradeSnapshot.reset();
         return current;
     }
 
@@ -218,6 +224,10 @@ public final class LocalNode {
         if (due.isPresent()) {
             connection.close();
             daemons.stop(Daemons.CONTROL_PLANE);
+            if (etcdState.hasQuorum()) { // the last report must not stand while a large database is restored
+                etcdState = EtcdState.NO_QUORUM;
+                publish(spec, "Recovering etcd");
+            }
             member.recover(spec, due.get(), current, snapshots);
         }
         etcdState = EtcdState.UNKNOWN;

@@ -2,14 +2,19 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,13 +37,62 @@ class EtcdSnapshotsTest {
 
     @Test
     void completeSnapshotsAreListedByNumberWhateverTheirTime() throws IOException {
-        Files.createDirectories(snapshots.file("partial"));
+        Files.createDirectories(snapshots.file("saving"));
         Files.createFile(snapshots.file("000001-manual"));
         Files.setLastModifiedTime(Files.createFile(snapshots.file("000002-scheduled")), FileTime.fromMillis(0));
 
         assertThat(snapshots.list())
                 .extracting(EtcdSnapshot::name)
                 .containsExactly("000002-scheduled", "000001-manual");
+    }
+
+    @Test
+    void aSnapshotThatVanishesWhileItIsListedIsLeftOut() throws IOException {
+        Files.createDirectories(snapshots.file(""));
+        Files.createSymbolicLink(snapshots.file("000001-backup"), snapshots.file("missing"));
+
+        assertThat(snapshots.list()).isEmpty();
+    }
+
+    @Test
+    void aSaveThatWouldFillTheDiskIsNotStarted() throws IOException {
+        replaceEtcdctl("touch \"$target\"");
+        Files.createDirectories(paths.etcd().resolve("member/snap"));
+        try (var sparse =
+                new RandomAccessFile(paths.etcd().resolve(EtcdMember.DATABASE).toFile(), "rw")) {
+            sparse.setLength(Files.getFileStore(paths.root()).getTotalSpace());
+        }
+
+        assertThatIOException().isThrownBy(snapshots::takeIfDue).withMessageContaining("free space");
+    }
+
+    @Test
+    void anUpgradeWaitsForOneSlowSaveWithoutBlocking() throws IOException {
+        replaceEtcdctl("until [ -e \"$0.finish\" ] || [ ! -e \"$0\" ]; do sleep 0.05; done; touch \"$target\"");
+        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
+        assertThatThrownBy(upgrade::require).isInstanceOf(NotReadyException.class);
+        assertThatThrownBy(upgrade::require).isInstanceOf(NotReadyException.class);
+
+        Files.createFile(paths.bin().resolve("etcdctl.finish"));
+        await().ignoreException(NotReadyException.class).untilAsserted(upgrade::require);
+
+        assertThat(snapshots.take("manual").name()).isEqualTo("000002-manual");
+    }
+
+    @Test
+    void anUpgradeRepeatsAFailedSaveAndDoesNotUseThatOfAnEarlierUpgrade() throws IOException {
+        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ofMinutes(1));
+        replaceEtcdctl("echo broken; exit 1");
+        assertThatIOException().isThrownBy(upgrade::require).withMessageContaining("broken");
+
+        replaceEtcdctl("touch \"$target\"");
+        upgrade.require();
+        upgrade.reset();
+        upgrade.require();
+
+        assertThat(snapshots.list())
+                .extracting(EtcdSnapshot::name)
+                .containsExactly("000002-before-upgrade", "000001-before-upgrade");
     }
 
     @Test
