@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -75,6 +76,9 @@ public final class EtcdSnapshots {
      * @param reason lower-case words joined by hyphens
      */
     public synchronized EtcdSnapshot take(String reason) throws IOException {
+        if (Thread.currentThread().isInterrupted()) { // while it waited for the lock
+            throw new InterruptedIOException("The etcd snapshot was cancelled");
+        }
         List<EtcdSnapshot> before = list();
         int number =
                 before.isEmpty() ? 1 : Integer.parseInt(before.get(0).name().split("-")[0]) + 1;

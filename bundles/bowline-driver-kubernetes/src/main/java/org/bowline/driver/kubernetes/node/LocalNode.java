@@ -189,8 +189,9 @@ public final class LocalNode {
             ProcessSupervisor old = daemons.get("etcd").supervisor();
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
-                if (etcd().state().hasQuorum()) {
+                if (upgradeSnapshot.isStarted() || etcd().state().hasQuorum()) { // a save can delay the probe
                     if (UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"))) {
+                        upgradeSnapshot.reset();
                         throw new NotReadyException(
                                 "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
                     }
@@ -225,7 +226,7 @@ public final class LocalNode {
             connection.close();
             daemons.stop(Daemons.CONTROL_PLANE);
             if (etcdState.hasQuorum()) { // the last report must not stand while a large database is restored
-                etcdState = EtcdState.NO_QUORUM;
+                etcdState = EtcdState.UNKNOWN;
                 publish(spec, "Recovering etcd");
             }
             member.recover(spec, due.get(), current, snapshots);
@@ -301,6 +302,7 @@ public final class LocalNode {
     /** Stops the containers gracefully, and then the daemons. With {@code erase}, only the volumes remain. */
     public void stop(boolean erase) throws IOException {
         reports.withdraw();
+        upgradeSnapshot.reset();
         connection.close();
         network.releaseVirtualIp();
         stopContainers();
@@ -324,6 +326,7 @@ public final class LocalNode {
 
     /** Stops supervising, but leaves everything running. */
     public void detach() throws IOException {
+        upgradeSnapshot.reset();
         connection.close();
         Optional.ofNullable(http).ifPresent(NodeHttpClient::close);
         Optional.ofNullable(etcd).map(Etcd::client).ifPresent(NodeHttpClient::close);

@@ -20,6 +20,7 @@ final class UpgradeSnapshot {
     private final EtcdSnapshots snapshots;
     private final Duration wait;
     private @Nullable Future<?> save;
+    private @Nullable IOException lastFailure;
 
     /** @param wait how long {@link #require} blocks */
     UpgradeSnapshot(EtcdSnapshots snapshots, Duration wait) {
@@ -30,8 +31,8 @@ final class UpgradeSnapshot {
     /**
      * Returns once the snapshot exists. Starts the save if necessary.
      *
-     * @throws NotReadyException if the save is still running
-     * @throws IOException if the save has failed; the next call starts another
+     * @throws NotReadyException if the first save is still running
+     * @throws IOException if a save has failed, until another has succeeded; the next call starts it
      */
     void require() throws IOException {
         if (save == null) {
@@ -42,19 +43,32 @@ final class UpgradeSnapshot {
         try {
             save.get(wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new NotReadyException("The upgrade is waiting for an etcd snapshot");
+            throw lastFailure == null
+                    ? new NotReadyException("The upgrade is waiting for an etcd snapshot")
+                    : lastFailure;
         } catch (ExecutionException e) {
             save = null;
             Throwable cause = e.getCause();
-            throw new IOException("The upgrade needs an etcd snapshot: " + (cause == null ? e : cause).getMessage(), e);
+            lastFailure = new IOException(
+                    "The upgrade needs an etcd snapshot: " + (cause == null ? e : cause).getMessage(), e);
+            throw lastFailure;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("Interrupted while waiting for the etcd snapshot");
         }
     }
 
-    /** Forgets the save, so that a later upgrade takes its own snapshot. A running save continues. */
+    /** Returns whether a save is running or has succeeded. */
+    boolean isStarted() {
+        return save != null;
+    }
+
+    /** Cancels or forgets the save, so that a later attempt takes its own snapshot. Does not block. */
     void reset() {
+        if (save != null) {
+            save.cancel(true);
+        }
         save = null;
+        lastFailure = null;
     }
 }

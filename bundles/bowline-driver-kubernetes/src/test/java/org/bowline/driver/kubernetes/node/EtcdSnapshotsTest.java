@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A script replaces etcdctl, which writes to {@code <target>.part} and then renames that file. */
 class EtcdSnapshotsTest {
+    private static final String SLOW_SAVE =
+            "until [ -e \"$0.finish\" ] || [ ! -e \"$0\" ]; do sleep 0.05; done; touch \"$target\"";
+
     private final NodePaths paths;
     private final EtcdSnapshots snapshots;
 
@@ -68,7 +71,7 @@ class EtcdSnapshotsTest {
 
     @Test
     void anUpgradeWaitsForOneSlowSaveWithoutBlocking() throws IOException {
-        replaceEtcdctl("until [ -e \"$0.finish\" ] || [ ! -e \"$0\" ]; do sleep 0.05; done; touch \"$target\"");
+        replaceEtcdctl(SLOW_SAVE);
         UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
         assertThatThrownBy(upgrade::require).isInstanceOf(NotReadyException.class);
         assertThatThrownBy(upgrade::require).isInstanceOf(NotReadyException.class);
@@ -77,6 +80,20 @@ class EtcdSnapshotsTest {
         await().ignoreException(NotReadyException.class).untilAsserted(upgrade::require);
 
         assertThat(snapshots.take("manual").name()).isEqualTo("000002-manual");
+    }
+
+    @Test
+    void anUpgradeReportsTheFailedSaveWhileTheNextOneRuns() throws IOException {
+        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
+        replaceEtcdctl("echo broken; exit 1");
+        await().untilAsserted(() -> assertThatThrownBy(upgrade::require).hasMessageContaining("broken"));
+
+        replaceEtcdctl(SLOW_SAVE);
+        assertThatThrownBy(upgrade::require).hasMessageContaining("broken");
+        assertThat(upgrade.isStarted()).isTrue();
+
+        Files.createFile(paths.bin().resolve("etcdctl.finish"));
+        await().ignoreException(IOException.class).untilAsserted(upgrade::require);
     }
 
     @Test
