@@ -108,7 +108,7 @@ final class ActiveNode {
         networkLoop.close(STOP_TIMEOUT);
         lostHosts.close(STOP_TIMEOUT);
         controlLoop.close(STOP_TIMEOUT);
-        snapshotLoop.close(STOP_TIMEOUT);
+        snapshotLoop.close(); // a save only writes to its own directory, so it need not finish
     }
 
     /** Returns whether this is the preferred node among those whose API server is ready. */

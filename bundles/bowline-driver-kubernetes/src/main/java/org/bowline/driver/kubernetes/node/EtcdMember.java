@@ -54,6 +54,7 @@ final class EtcdMember {
 
     private final NodePaths paths;
     private final Path data;
+    private final Path attempts;
     private final StateFile stateFile;
     private final ControlPlaneClient controlPlane;
     private final ConfigFile config;
@@ -78,6 +79,7 @@ final class EtcdMember {
         this.controlPlane = controlPlane;
         this.config = config;
         data = paths.etcd();
+        attempts = data.resolveSibling("etcd.restored");
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
@@ -141,7 +143,6 @@ final class EtcdMember {
         Path source = recovery.snapshot().isEmpty() ? database(recovery) : snapshots.file(recovery.snapshot());
         boolean seed =
                 EtcdRules.becomesSeed(recovery, spec.self().host(), Files.isRegularFile(source), state.joining());
-        Path attempts = data.resolveSibling("etcd.restored");
         FileTree.delete(attempts);
         if (seed) {
             // The restore of a previous agent may still be running, and must not write to this one's files.
@@ -217,6 +218,9 @@ final class EtcdMember {
      * @throws NotReadyException if the node has no data and has not been admitted yet
      */
     void configure(NodeSpec spec, Daemon daemon) throws IOException {
+        if (Files.exists(attempts)) { // from a restore that has outlived its agent
+            FileTree.delete(attempts);
+        }
         String self = spec.self().name() + "=" + spec.etcdPeerUrl(spec.self());
         EtcdRules.Start start = EtcdRules.start(spec, hasData(), state.epoch());
         if (start == EtcdRules.Start.CONTINUE) {

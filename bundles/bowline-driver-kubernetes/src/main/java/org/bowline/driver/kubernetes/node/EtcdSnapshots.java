@@ -1,7 +1,6 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,9 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.process.SystemProgram;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -32,7 +34,14 @@ public final class EtcdSnapshots {
     private static final String ATTEMPTS = "saving";
     private static final Pattern NAME = Pattern.compile("(\\d{6})-([a-z-]+)");
 
+    private static final RefusalType FAILED = RefusalType.of(
+            "etcd-snapshot-failed",
+            503,
+            "The etcd snapshot could not be saved",
+            "Check this node's disk and kubernetes:status, and try again.");
+
     private final NodePaths paths;
+    private volatile boolean closed;
 
     /**
      * A snapshot file.
@@ -76,8 +85,8 @@ public final class EtcdSnapshots {
      * @param reason lower-case words joined by hyphens
      */
     public synchronized EtcdSnapshot take(String reason) throws IOException {
-        if (Thread.currentThread().isInterrupted()) { // while it waited for the lock
-            throw new InterruptedIOException("The etcd snapshot was cancelled");
+        if (closed) { // possibly while this call waited for the lock
+            throw new RefusedException(KubernetesRefusals.UNAVAILABLE, "The Kubernetes driver has been stopped");
         }
         List<EtcdSnapshot> before = list();
         int number =
@@ -87,11 +96,13 @@ public final class EtcdSnapshots {
         FileTree.delete(file(ATTEMPTS));
         Path attempt = Files.createDirectories(file(ATTEMPTS))
                 .resolve(UUID.randomUUID().toString());
-        requireSpace(file(ATTEMPTS));
         try {
+            requireSpace(file(ATTEMPTS));
             Path saved = Files.createDirectory(attempt).resolve("snapshot");
             save(saved);
             AtomicFiles.move(saved, snapshot);
+        } catch (IOException e) {
+            throw new RefusedException(FAILED, String.valueOf(e.getMessage()), e);
         } finally {
             FileTree.delete(attempt); // a failed attempt may have filled the disk
         }
@@ -156,6 +167,11 @@ public final class EtcdSnapshots {
                 .filter(one -> one.name().endsWith("-" + reason))
                 .skip(RETAINED)
                 .toList();
+    }
+
+    /** Refuses further saves, which would delete the next driver's attempt. Does not wait for a running one. */
+    void close() {
+        closed = true;
     }
 
     /** Returns the location of a snapshot, which may not exist. */

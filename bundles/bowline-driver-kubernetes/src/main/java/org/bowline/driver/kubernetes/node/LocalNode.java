@@ -326,6 +326,7 @@ public final class LocalNode {
 
     /** Stops supervising, but leaves everything running. */
     public void detach() throws IOException {
+        snapshots.close();
         upgradeSnapshot.reset();
         connection.close();
         Optional.ofNullable(http).ifPresent(NodeHttpClient::close);

@@ -327,6 +327,10 @@ class EtcdMemberTest {
         recover(KEEP);
 
         assertThat(paths.etcd().resolve(EtcdMember.DATABASE)).hasContent("intact");
+
+        Path late = Files.createDirectories(paths.node().resolve("etcd.restored/late"));
+        member().configure(spec, daemon);
+        assertThat(late).doesNotExist();
     }
 
     @Test

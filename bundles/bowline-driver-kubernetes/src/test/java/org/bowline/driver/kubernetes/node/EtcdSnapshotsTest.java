@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.bowline.api.RefusedException;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
@@ -113,10 +114,21 @@ class EtcdSnapshotsTest {
     }
 
     @Test
-    void aFailedSaveLeavesNoFile() throws IOException {
+    void aStoppedDriverLeavesItsSuccessorsAttemptAlone() throws IOException {
+        replaceEtcdctl("touch \"$target\"");
+        Path attempt = Files.createDirectories(snapshots.file("saving/successor"));
+        snapshots.close();
+
+        assertThatThrownBy(snapshots::takeIfDue).isInstanceOf(RefusedException.class);
+
+        assertThat(attempt).exists();
+    }
+
+    @Test
+    void aFailedSaveIsRefusedAndLeavesNoFile() throws IOException {
         replaceEtcdctl("echo half >\"$target.part\"; exit 1");
 
-        assertThatIOException().isThrownBy(snapshots::takeIfDue);
+        assertThatThrownBy(snapshots::takeIfDue).isInstanceOf(RefusedException.class);
 
         try (Stream<Path> files = Files.walk(snapshots.file(""))) {
             assertThat(files.filter(Files::isRegularFile)).isEmpty();
