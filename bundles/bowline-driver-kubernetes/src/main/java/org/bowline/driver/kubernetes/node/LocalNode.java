@@ -189,7 +189,7 @@ public final class LocalNode {
             ProcessSupervisor old = daemons.get("etcd").supervisor();
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
-                if (upgradeSnapshot.isStarted() || etcd().state().hasQuorum()) { // a save can delay the probe
+                if (upgradeSnapshot.isRequired(etcd().state(), System.nanoTime())) {
                     if (UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"))) {
                         upgradeSnapshot.reset();
                         throw new NotReadyException(

@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
+import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
@@ -91,10 +92,24 @@ class EtcdSnapshotsTest {
 
         replaceEtcdctl(SLOW_SAVE);
         assertThatThrownBy(upgrade::require).hasMessageContaining("broken");
-        assertThat(upgrade.isStarted()).isTrue();
+        assertThat(upgrade.isRequired(EtcdState.UNKNOWN, 0)).isTrue();
 
         Files.createFile(paths.bin().resolve("etcdctl.finish"));
         await().ignoreException(IOException.class).untilAsserted(upgrade::require);
+    }
+
+    @Test
+    void anUpgradeOmitsTheSnapshotOnlyAfterThirtySecondsWithoutAQuorum() throws IOException {
+        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
+        long second = Duration.ofSeconds(1).toNanos();
+        assertThatThrownBy(() -> upgrade.isRequired(EtcdState.UNKNOWN, 0)).isInstanceOf(NotReadyException.class);
+        assertThat(upgrade.isRequired(EtcdState.FOLLOWER, 8 * second)).isTrue();
+
+        for (long now : new long[] {40 * second, 69 * second}) {
+            assertThatThrownBy(() -> upgrade.isRequired(EtcdState.NO_QUORUM, now))
+                    .isInstanceOf(NotReadyException.class);
+        }
+        assertThat(upgrade.isRequired(EtcdState.UNKNOWN, 70 * second)).isFalse();
     }
 
     @Test
