@@ -58,7 +58,7 @@ public final class LocalNode {
     private final NodeCredentials credentials;
     private final EtcdMember member;
     private final EtcdSnapshots snapshots;
-    private final UpgradeSnapshot upgradeSnapshot;
+    private final EtcdUpgrade etcdUpgrade;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
     private final ReportedRecoveries reportedRecoveries;
@@ -89,7 +89,7 @@ public final class LocalNode {
         credentials = new NodeCredentials(paths, controlPlane);
         member = new EtcdMember(paths, controlPlane, yaml -> NodePaths.writeConfig("etcd.yaml", yaml));
         snapshots = new EtcdSnapshots(paths);
-        upgradeSnapshot = new UpgradeSnapshot(snapshots, SNAPSHOT_WAIT);
+        etcdUpgrade = new EtcdUpgrade(snapshots, SNAPSHOT_WAIT);
         runtime = new ContainerRuntime(paths);
         daemons = new Daemons(paths);
     }
@@ -189,19 +189,15 @@ public final class LocalNode {
             ProcessSupervisor old = daemons.get("etcd").supervisor();
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
-                if (upgradeSnapshot.isRequired(etcd().state(), System.nanoTime())) {
-                    if (UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"))) {
-                        upgradeSnapshot.reset();
-                        throw new NotReadyException(
-                                "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
-                    }
-                    upgradeSnapshot.require();
-                }
+                EtcdState state = etcd().state();
+                boolean costsQuorum =
+                        UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"));
+                etcdUpgrade.prepare(state, costsQuorum, System.nanoTime());
             }
             bundles.activate(current);
             programs = current;
         }
-        upgradeSnapshot.reset();
+        etcdUpgrade.reset();
         return current;
     }
 
@@ -302,7 +298,7 @@ public final class LocalNode {
     /** Stops the containers gracefully, and then the daemons. With {@code erase}, only the volumes remain. */
     public void stop(boolean erase) throws IOException {
         reports.withdraw();
-        upgradeSnapshot.reset();
+        etcdUpgrade.reset();
         connection.close();
         network.releaseVirtualIp();
         stopContainers();
@@ -327,7 +323,7 @@ public final class LocalNode {
     /** Stops supervising, but leaves everything running. */
     public void detach() throws IOException {
         snapshots.close();
-        upgradeSnapshot.reset();
+        etcdUpgrade.reset();
         connection.close();
         Optional.ofNullable(http).ifPresent(NodeHttpClient::close);
         Optional.ofNullable(etcd).map(Etcd::client).ifPresent(NodeHttpClient::close);

@@ -1,14 +1,26 @@
 package org.bowline.driver.kubernetes.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 
 /** The <a href="https://kubernetes.io/releases/version-skew-policy/">version skew policy</a>, and etcd's equivalent. */
 final class UpgradeRules {
+    private static final Duration BROKEN_AFTER = Duration.ofSeconds(30); // longer than an election or a slow disk
+
+    /** What a node does about its running etcd during an upgrade. */
+    enum EtcdReplacement {
+        WAIT_FOR_ETCD,
+        WAIT_FOR_OTHER_NODES,
+        AFTER_SNAPSHOT,
+        WITHOUT_SNAPSHOT
+    }
+
     private UpgradeRules() {}
 
     /**
@@ -42,6 +54,21 @@ final class UpgradeRules {
         return step < (unfinished ? -1 : 0)
                 ? Optional.of("%s does not support a downgrade from %s to %s".formatted(program, from, to))
                 : Optional.empty();
+    }
+
+    /**
+     * Decides when another version may replace a running etcd. A broken etcd is replaced without a snapshot, because
+     * the other version may be what repairs it.
+     *
+     * @param outage how long etcd has had no quorum
+     * @param saveStarted whether the snapshot has been started, which can itself delay the probe
+     * @param costsQuorum from {@link #restartCostsQuorum}
+     */
+    static EtcdReplacement etcdReplacement(EtcdState etcd, Duration outage, boolean saveStarted, boolean costsQuorum) {
+        if (etcd.hasQuorum() || saveStarted) {
+            return costsQuorum ? EtcdReplacement.WAIT_FOR_OTHER_NODES : EtcdReplacement.AFTER_SNAPSHOT;
+        }
+        return outage.compareTo(BROKEN_AFTER) < 0 ? EtcdReplacement.WAIT_FOR_ETCD : EtcdReplacement.WITHOUT_SNAPSHOT;
     }
 
     /**

@@ -74,54 +74,57 @@ class EtcdSnapshotsTest {
     @Test
     void anUpgradeWaitsForOneSlowSaveWithoutBlocking() throws IOException {
         replaceEtcdctl(SLOW_SAVE);
-        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
-        assertThatThrownBy(upgrade::require).isInstanceOf(NotReadyException.class);
-        assertThatThrownBy(upgrade::require).isInstanceOf(NotReadyException.class);
+        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ZERO);
+        assertThatThrownBy(() -> prepare(upgrade)).isInstanceOf(NotReadyException.class);
+        assertThatThrownBy(() -> prepare(upgrade)).isInstanceOf(NotReadyException.class);
 
         Files.createFile(paths.bin().resolve("etcdctl.finish"));
-        await().ignoreException(NotReadyException.class).untilAsserted(upgrade::require);
+        await().ignoreException(NotReadyException.class).untilAsserted(() -> prepare(upgrade));
 
         assertThat(snapshots.take("manual").name()).isEqualTo("000002-manual");
     }
 
     @Test
     void anUpgradeReportsTheFailedSaveWhileTheNextOneRuns() throws IOException {
-        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
+        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ZERO);
         replaceEtcdctl("echo broken; exit 1");
-        await().untilAsserted(() -> assertThatThrownBy(upgrade::require).hasMessageContaining("broken"));
+        await().untilAsserted(() -> assertThatThrownBy(() -> prepare(upgrade)).hasMessageContaining("broken"));
 
         replaceEtcdctl(SLOW_SAVE);
-        assertThatThrownBy(upgrade::require).hasMessageContaining("broken");
-        assertThat(upgrade.isRequired(EtcdState.UNKNOWN, 0)).isTrue();
+        assertThatThrownBy(() -> prepare(upgrade)).hasMessageContaining("broken");
+        assertThatThrownBy(() -> upgrade.prepare(EtcdState.UNKNOWN, false, 0)).hasMessageContaining("broken");
 
         Files.createFile(paths.bin().resolve("etcdctl.finish"));
-        await().ignoreException(IOException.class).untilAsserted(upgrade::require);
+        await().ignoreException(IOException.class).untilAsserted(() -> prepare(upgrade));
     }
 
     @Test
     void anUpgradeOmitsTheSnapshotOnlyAfterThirtySecondsWithoutAQuorum() throws IOException {
-        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ZERO);
+        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ZERO);
         long second = Duration.ofSeconds(1).toNanos();
-        assertThatThrownBy(() -> upgrade.isRequired(EtcdState.UNKNOWN, 0)).isInstanceOf(NotReadyException.class);
-        assertThat(upgrade.isRequired(EtcdState.FOLLOWER, 8 * second)).isTrue();
+        assertThatThrownBy(() -> upgrade.prepare(EtcdState.UNKNOWN, false, 0)).isInstanceOf(NotReadyException.class);
+        assertThatThrownBy(() -> upgrade.prepare(EtcdState.FOLLOWER, true, 8 * second))
+                .hasMessageContaining("other control-plane nodes");
 
         for (long now : new long[] {40 * second, 69 * second}) {
-            assertThatThrownBy(() -> upgrade.isRequired(EtcdState.NO_QUORUM, now))
+            assertThatThrownBy(() -> upgrade.prepare(EtcdState.NO_QUORUM, false, now))
                     .isInstanceOf(NotReadyException.class);
         }
-        assertThat(upgrade.isRequired(EtcdState.UNKNOWN, 70 * second)).isFalse();
+        upgrade.prepare(EtcdState.UNKNOWN, true, 70 * second);
+
+        assertThat(snapshots.list()).isEmpty();
     }
 
     @Test
     void anUpgradeRepeatsAFailedSaveAndDoesNotUseThatOfAnEarlierUpgrade() throws IOException {
-        UpgradeSnapshot upgrade = new UpgradeSnapshot(snapshots, Duration.ofMinutes(1));
+        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ofMinutes(1));
         replaceEtcdctl("echo broken; exit 1");
-        assertThatIOException().isThrownBy(upgrade::require).withMessageContaining("broken");
+        assertThatIOException().isThrownBy(() -> prepare(upgrade)).withMessageContaining("broken");
 
         replaceEtcdctl("touch \"$target\"");
-        upgrade.require();
+        prepare(upgrade);
         upgrade.reset();
-        upgrade.require();
+        prepare(upgrade);
 
         assertThat(snapshots.list())
                 .extracting(EtcdSnapshot::name)
@@ -163,5 +166,9 @@ class EtcdSnapshotsTest {
         snapshots.takeIfDue();
 
         assertThat(snapshots.file("000001-scheduled")).hasContent("complete");
+    }
+
+    private static void prepare(EtcdUpgrade upgrade) throws IOException {
+        upgrade.prepare(EtcdState.FOLLOWER, false, 0);
     }
 }

@@ -16,12 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the etcd snapshot that precedes an upgrade. A large database takes minutes, so the save has its own thread, and
- * the node continues to report its state. Confined to the reconcile thread.
+ * Holds back the upgrade of a running etcd until it is safe and has been preceded by a snapshot. A large database takes
+ * minutes, so the save has its own thread, and the node continues to report its state. The supervisor's snapshot
+ * command is not used, because {@link EtcdSnapshots} must number the file and serialise the saves. Confined to the
+ * reconcile thread.
  */
-final class UpgradeSnapshot {
-    private static final Logger LOG = LoggerFactory.getLogger(UpgradeSnapshot.class);
-    private static final Duration BROKEN_AFTER = Duration.ofSeconds(30);
+final class EtcdUpgrade {
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdUpgrade.class);
 
     private final EtcdSnapshots snapshots;
     private final Duration wait;
@@ -29,34 +30,40 @@ final class UpgradeSnapshot {
     private @Nullable IOException lastFailure;
     private @Nullable Long noQuorumSince; // nanoseconds
 
-    /** @param wait how long {@link #require} blocks */
-    UpgradeSnapshot(EtcdSnapshots snapshots, Duration wait) {
+    /** @param wait how long {@link #prepare} blocks */
+    EtcdUpgrade(EtcdSnapshots snapshots, Duration wait) {
         this.snapshots = snapshots;
         this.wait = wait;
     }
 
     /**
-     * Returns false if etcd is broken, so that another version can still replace it.
+     * Returns once another version may replace the running etcd; see {@link UpgradeRules#etcdReplacement}.
      *
+     * @param costsQuorum from {@link UpgradeRules#restartCostsQuorum}
      * @param now from {@link System#nanoTime}
-     * @throws NotReadyException while an election or a slow disk could explain that etcd has no quorum
+     * @throws NotReadyException while the upgrade has to wait
+     * @throws IOException if the snapshot has failed
      */
-    boolean isRequired(EtcdState etcd, long now) throws NotReadyException {
+    void prepare(EtcdState etcd, boolean costsQuorum, long now) throws IOException {
         if (etcd.hasQuorum()) {
             noQuorumSince = null;
-            return true;
-        }
-        if (noQuorumSince == null) {
+        } else if (noQuorumSince == null) {
             noQuorumSince = now;
         }
-        if (save != null) { // the save itself can delay the probe
-            return true;
+        Duration outage = noQuorumSince == null ? Duration.ZERO : Duration.ofNanos(now - noQuorumSince);
+        switch (UpgradeRules.etcdReplacement(etcd, outage, save != null, costsQuorum)) {
+            case WAIT_FOR_ETCD ->
+                throw new NotReadyException("The upgrade is waiting for etcd, which has no quorum or does not respond");
+            case WAIT_FOR_OTHER_NODES -> {
+                reset();
+                throw new NotReadyException(
+                        "The upgrade is waiting for the other control-plane nodes, because etcd would lose its quorum");
+            }
+            case AFTER_SNAPSHOT -> requireSnapshot();
+            case WITHOUT_SNAPSHOT ->
+                LOG.warn(
+                        "Replacing etcd without a snapshot, because it has had no quorum for {} s", outage.toSeconds());
         }
-        if (now - noQuorumSince < BROKEN_AFTER.toNanos()) {
-            throw new NotReadyException("The upgrade is waiting for etcd, which has no quorum or does not respond");
-        }
-        LOG.warn("Replacing etcd without a snapshot, because it has had no quorum for {} s", BROKEN_AFTER.toSeconds());
-        return false;
     }
 
     /**
@@ -65,7 +72,7 @@ final class UpgradeSnapshot {
      * @throws NotReadyException if the first save is still running
      * @throws IOException if a save has failed, until another has succeeded; the next call starts it
      */
-    void require() throws IOException {
+    private void requireSnapshot() throws IOException {
         if (save == null) {
             FutureTask<?> task = new FutureTask<>(() -> snapshots.take("before-upgrade"));
             NamedThreads.start("bowline-kubernetes-upgrade-snapshot", task);
