@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 
@@ -21,6 +22,15 @@ public final class FileTree {
     public static Path stage(Path directory) throws IOException {
         delete(directory.resolveSibling(PARTIAL));
         return Files.createDirectories(directory.resolveSibling(PARTIAL));
+    }
+
+    /**
+     * Empties or creates a directory, and returns a path in it that has never been used and does not exist yet. Unlike
+     * with {@link #stage}, a program that has outlived an earlier attempt cannot write to this one's files.
+     */
+    public static Path startAttempt(Path attempts) throws IOException {
+        delete(attempts);
+        return Files.createDirectories(attempts).resolve(UUID.randomUUID().toString());
     }
 
     /** Like {@link #deleteSiblings}, but renames each first, so that a partially deleted one is never used. */

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -143,11 +142,8 @@ final class EtcdMember {
         Path source = recovery.snapshot().isEmpty() ? database(recovery) : snapshots.file(recovery.snapshot());
         boolean seed =
                 EtcdRules.becomesSeed(recovery, spec.self().host(), Files.isRegularFile(source), state.joining());
-        FileTree.delete(attempts);
         if (seed) {
-            // The restore of a previous agent may still be running, and must not write to this one's files.
-            Path restored =
-                    Files.createDirectories(attempts).resolve(UUID.randomUUID().toString());
+            Path restored = FileTree.startAttempt(attempts); // the restore of a previous agent may still be running
             try {
                 restore(spec, recovery, programs, source, restored);
                 // Saved first, so that the restored data never serves unfenced, and a failure sets nothing aside.
@@ -158,6 +154,7 @@ final class EtcdMember {
                 FileTree.delete(attempts); // a failed attempt may have filled the disk
             }
         } else {
+            FileTree.delete(attempts);
             String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
             setAside(recovery);
             write(spec, members, "existing");

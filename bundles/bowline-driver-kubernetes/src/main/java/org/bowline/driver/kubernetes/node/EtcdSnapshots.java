@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -92,10 +91,7 @@ public final class EtcdSnapshots {
         int number =
                 before.isEmpty() ? 1 : Integer.parseInt(before.get(0).name().split("-")[0]) + 1;
         Path snapshot = file("%06d-%s".formatted(number, reason));
-        // A save from before a restart or an update may still be running, and must not write to this one's file.
-        FileTree.delete(file(ATTEMPTS));
-        Path attempt = Files.createDirectories(file(ATTEMPTS))
-                .resolve(UUID.randomUUID().toString());
+        Path attempt = FileTree.startAttempt(file(ATTEMPTS)); // a save can outlive a restart or an update
         try {
             requireSpace(file(ATTEMPTS));
             Path saved = Files.createDirectory(attempt).resolve("snapshot");
@@ -112,7 +108,10 @@ public final class EtcdSnapshots {
         return list().get(0);
     }
 
-    /** etcd's log is on the same disk, and etcd exits if it cannot write it. */
+    /**
+     * etcd's log is on the same disk, and etcd exits if it cannot write it. The larger {@code DiskReserve} does not
+     * apply, because a disk that volumes have filled must not prevent upgrades and site backups.
+     */
     private void requireSpace(Path directory) throws IOException {
         long needed = database().toFile().length() + RESERVE;
         if (Files.getFileStore(directory).getUsableSpace() < needed) {
