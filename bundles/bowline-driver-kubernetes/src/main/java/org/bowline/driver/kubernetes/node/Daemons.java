@@ -13,7 +13,7 @@ import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 
 /** The daemons of a node, by name. Confined to the reconcile thread, except for {@link #get}. */
-final class Daemons {
+public final class Daemons {
     static final List<String> CONTROL_PLANE =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
     private static final List<String> WORKER = List.of("containerd", "kubelet", "kube-proxy");
@@ -32,7 +32,7 @@ final class Daemons {
     }
 
     /** Returns the names of the daemons that a role runs, in dependency order. */
-    static List<String> namesFor(NodeRole role) {
+    public static List<String> namesFor(NodeRole role) {
         return role == NodeRole.WORKER ? WORKER : ALL;
     }
 

@@ -11,7 +11,6 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.supervisor.ProcessSupervisor;
@@ -92,11 +91,6 @@ public final class LocalNode {
         etcdUpgrade = new EtcdUpgrade(snapshots, SNAPSHOT_WAIT);
         runtime = new ContainerRuntime(paths);
         daemons = new Daemons(paths);
-    }
-
-    /** Returns the names of the daemons that a role runs, in dependency order. */
-    public static List<String> daemons(NodeRole role) {
-        return Daemons.namesFor(role);
     }
 
     /**

@@ -20,7 +20,7 @@ import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
-import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.node.Daemons;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
@@ -188,7 +188,7 @@ public final class StatusRules {
     private List<Reason> nodeProblems(Peer node) {
         String hostName = hosts.hostName(node);
         NodeReports.Report report = reports.of(node);
-        Optional<String> broken = LocalNode.daemons(node.role()).stream()
+        Optional<String> broken = Daemons.namesFor(node.role()).stream()
                 .filter(daemon -> !report.runs(daemon))
                 .findFirst();
         if (broken.isPresent() || !report.problem().isEmpty()) {
@@ -240,7 +240,7 @@ public final class StatusRules {
 
     private KubernetesStatus.Node describe(Peer node) {
         NodeReports.Report report = reports.of(node);
-        List<KubernetesStatus.Component> components = LocalNode.daemons(node.role()).stream()
+        List<KubernetesStatus.Component> components = Daemons.namesFor(node.role()).stream()
                 .map(name -> new KubernetesStatus.Component(
                         name, report.components().getOrDefault(name, ComponentState.UNKNOWN)))
                 .toList();
