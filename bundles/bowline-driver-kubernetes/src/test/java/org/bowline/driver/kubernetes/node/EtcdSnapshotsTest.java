@@ -100,17 +100,28 @@ class EtcdSnapshotsTest {
 
     @Test
     void anUpgradeOmitsTheSnapshotOnlyAfterThirtySecondsWithoutAQuorum() throws IOException {
-        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ZERO);
+        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ofMinutes(1));
+        replaceEtcdctl("echo broken; exit 1");
         long second = Duration.ofSeconds(1).toNanos();
         assertThatThrownBy(() -> upgrade.prepare(EtcdState.UNKNOWN, false, 0)).isInstanceOf(NotReadyException.class);
-        assertThatThrownBy(() -> upgrade.prepare(EtcdState.FOLLOWER, true, 8 * second))
-                .hasMessageContaining("other control-plane nodes");
+        assertThatThrownBy(() -> upgrade.prepare(EtcdState.FOLLOWER, false, 8 * second))
+                .hasMessageContaining("broken");
 
         for (long now : new long[] {40 * second, 69 * second}) {
             assertThatThrownBy(() -> upgrade.prepare(EtcdState.NO_QUORUM, false, now))
                     .isInstanceOf(NotReadyException.class);
         }
         upgrade.prepare(EtcdState.UNKNOWN, true, 70 * second);
+
+        assertThat(snapshots.list()).isEmpty();
+    }
+
+    @Test
+    void anUpgradeThatWouldCostTheQuorumWaitsWithoutASnapshot() throws IOException {
+        EtcdUpgrade upgrade = new EtcdUpgrade(snapshots, Duration.ofMinutes(1));
+        replaceEtcdctl("touch \"$target\"");
+
+        assertThatThrownBy(() -> upgrade.prepare(EtcdState.FOLLOWER, true, 0)).isInstanceOf(NotReadyException.class);
 
         assertThat(snapshots.list()).isEmpty();
     }
