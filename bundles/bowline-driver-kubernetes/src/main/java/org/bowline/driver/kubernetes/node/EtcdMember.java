@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Decides how this node's etcd starts:
  *
  * <ul>
- *   <li>With data, it continues as the member that it was.
+ *   <li>With data, it continues as the member that it was. If etcd has removed that member, it sets the data aside.
  *   <li>Without data, it creates the cluster if it is the first node, and otherwise joins as a learner.
  *   <li>After a {@link Recovery}, all members set their data aside, and the seed restores its database or a snapshot as
  *       the only member. The seed neither serves an API server nor admits a member until it has fenced the replaced
@@ -58,6 +58,7 @@ final class EtcdMember {
     private final ControlPlaneClient controlPlane;
     private final ConfigFile config;
     private final Backoff joins = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
+    private final Backoff removalChecks = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private volatile State state;
 
     /**
@@ -148,7 +149,7 @@ final class EtcdMember {
                 restore(spec, recovery, programs, source, restored);
                 // Saved first, so that the restored data never serves unfenced, and a failure sets nothing aside.
                 save(new State(state.epoch(), state.joining(), true, state.earlier()));
-                setAside(recovery);
+                setAside(aside(recovery));
                 AtomicFiles.move(restored, data);
             } finally {
                 FileTree.delete(attempts); // a failed attempt may have filled the disk
@@ -156,7 +157,7 @@ final class EtcdMember {
         } else {
             FileTree.delete(attempts);
             String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
-            setAside(recovery);
+            setAside(aside(recovery));
             write(spec, members, "existing");
         }
         List<Long> earlier = new ArrayList<>(state.earlier());
@@ -168,17 +169,18 @@ final class EtcdMember {
 
     /** Returns the member's database, which an interrupted recovery may have set aside. The file may not exist. */
     private Path database(Recovery recovery) {
-        return (hasData() ? data : aside(recovery, "")).resolve(DATABASE);
+        return (hasData() ? data : aside(recovery)).resolve(DATABASE);
     }
 
-    private Path aside(Recovery recovery, String suffix) {
-        return data.resolveSibling("etcd.before-recovery-" + recovery.epoch() + suffix);
+    private Path aside(Recovery recovery) {
+        return data.resolveSibling("etcd.before-recovery-" + recovery.epoch());
     }
 
-    private void setAside(Recovery recovery) throws IOException {
-        Path aside = aside(recovery, "");
+    /** Moves the data to the given path, with a number appended if that path is taken. */
+    private void setAside(Path preferred) throws IOException {
+        Path aside = preferred;
         for (int number = 2; Files.exists(aside); number++) {
-            aside = aside(recovery, "." + number);
+            aside = preferred.resolveSibling(preferred.getFileName() + "." + number);
         }
         if (Files.exists(data)) {
             AtomicFiles.move(data, aside);
@@ -207,6 +209,32 @@ final class EtcdMember {
             arguments.addAll(List.of("--bump-revision", REVISION_BUMP, "--mark-compacted"));
         }
         HostPrograms.runWithin(EtcdSnapshots.timeoutFor(source), program, arguments.toArray());
+    }
+
+    /**
+     * Returns whether a node with a quorum confirms that etcd has removed this member, which then exits whenever it
+     * starts. That happens if a takeover has forgotten the removal, or if the host kept its data and was added again.
+     * Blocks on other nodes, but asks at most every ten seconds, and otherwise returns false.
+     */
+    boolean wasRemoved(NodeSpec spec) {
+        // Without its data, a node that may still bootstrap would create a second etcd.
+        if (!hasData() || spec.bootstraps() || !removalChecks.isDue()) {
+            return false;
+        }
+        try {
+            return !controlPlane.call(spec, Operation.IS_MEMBER, state.epoch(), Boolean.class);
+        } catch (NotReadyException e) {
+            LOG.debug("Cannot check whether this node is still a member of etcd", e);
+            return false;
+        } finally {
+            removalChecks.pauseFor(JOIN_RETRY);
+        }
+    }
+
+    /** Sets the data of a member that {@linkplain #wasRemoved was removed} aside. etcd must be stopped. */
+    void prepareRejoin() throws IOException {
+        setAside(data.resolveSibling("etcd.before-rejoin"));
+        LOG.warn("This node is no longer a member of etcd; it has set its etcd data aside, and is joining again");
     }
 
     /**

@@ -220,6 +220,11 @@ public final class LocalNode {
                 publish(spec, "Recovering etcd");
             }
             member.recover(spec, due.get(), current, snapshots);
+        } else if (daemons.get("etcd").state() == ComponentState.FAILED && member.wasRemoved(spec)) {
+            connection.close();
+            daemons.get("kubelet").stop(); // it registers its deleted Node object again only when it starts
+            daemons.stop(Daemons.CONTROL_PLANE);
+            member.prepareRejoin();
         }
         etcdState = EtcdState.UNKNOWN;
         member.configure(spec, daemons.get("etcd"));

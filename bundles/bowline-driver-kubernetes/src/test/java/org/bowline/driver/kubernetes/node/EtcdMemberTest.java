@@ -13,18 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.bowline.api.Actor;
-import org.bowline.api.group.Change;
-import org.bowline.api.group.Commit;
 import org.bowline.api.group.GroupView;
-import org.bowline.api.group.Member;
-import org.bowline.api.identity.HostId;
-import org.bowline.api.peers.Peers;
-import org.bowline.api.peers.ProtocolHandler;
-import org.bowline.api.transport.Channel;
 import org.bowline.base.process.FileTree;
-import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -32,14 +22,7 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
-import org.bowline.testkit.LoopbackNetwork;
-import org.bowline.testkit.LoopbackPeers;
-import org.bowline.testkit.MemoryGroup;
-import org.bowline.testkit.MemoryTrust;
-import org.bowline.testkit.TestHost;
-import org.bowline.testkit.TestIdentity;
-import org.bowline.testkit.TestServices;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,9 +45,10 @@ class EtcdMemberTest {
 
     private final TestCluster cluster = new TestCluster();
     private final NodeSpec spec = cluster.spec(FIRST);
-    private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final LoopbackNetwork network = new LoopbackNetwork();
-    private final List<LoopbackPeers> agents = new ArrayList<>();
+
+    @AutoClose
+    private final OtherNodes others = new OtherNodes(cluster);
+
     private final List<Long> fenced = new ArrayList<>();
     private final NodePaths paths;
     private final EtcdSnapshots snapshots;
@@ -72,27 +56,7 @@ class EtcdMemberTest {
     private final Daemon daemon;
     private final Path log;
     private final Path logSetAside;
-    private volatile boolean admits = true;
     private String config = "";
-
-    private final class OtherNode implements ProtocolHandler {
-        @Override
-        public String protocol() {
-            return ControlPlaneClient.PROTOCOL;
-        }
-
-        @Override
-        public void handle(Channel channel) throws IOException {
-            Rpc.serve(channel, (client, request) -> {
-                if (!admits) {
-                    throw new IOException("not recovered yet");
-                }
-                var operation = request.operation(ControlPlaneClient.Operation.class);
-                requests.add(operation + " " + request.argument(Long.class));
-                return operation == ControlPlaneClient.Operation.ADD_MEMBER ? "admitted-members" : true;
-            });
-        }
-    }
 
     EtcdMemberTest(@TempDir Path root) throws IOException {
         paths = new NodePaths(root);
@@ -104,7 +68,7 @@ class EtcdMemberTest {
         Files.setPosixFilePermissions(
                 Files.writeString(root.resolve("etcdctl"), ETCDCTL), PosixFilePermissions.fromString("rwx------"));
         daemon = new Daemon(paths, "etcd");
-        controlPlane = new ControlPlaneClient(connectToOtherNode(), cluster.reports(FIRST));
+        controlPlane = new ControlPlaneClient(others.peers(), cluster.reports(FIRST));
     }
 
     /** Creates the files that etcd creates when it starts. */
@@ -114,34 +78,6 @@ class EtcdMemberTest {
         Path database = paths.node().resolve("etcd/member/snap/db");
         Files.createDirectories(database.getParent());
         Files.writeString(database, "intact");
-    }
-
-    private Peers connectToOtherNode() throws IOException {
-        MemoryGroup own = startAgent("a");
-        MemoryGroup other = startAgent("b");
-        HostId id = other.view().self();
-        own.commit(
-                Commit.of(Actor.SYSTEM, new Change.Admit(other.view().member(id).orElseThrow())));
-        other.follow(own.invitation(id));
-        agents.get(1).host(new OtherNode());
-        return TestServices.proxy(
-                Peers.class, (self, method, arguments) -> agents.get(0).open(id, ControlPlaneClient.PROTOCOL));
-    }
-
-    private MemoryGroup startAgent(String name) throws IOException {
-        TestIdentity identity = new TestIdentity();
-        MemoryTrust trust = new MemoryTrust();
-        var endpoint = network.reserve();
-        agents.add(new LoopbackPeers(network.join(endpoint, identity, trust), trust));
-        Member member = new Member(identity.id(), identity.key(), TestHost.linkableFacts(name, endpoint), 0);
-        return new MemoryGroup(cluster.world, member, trust);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        for (LoopbackPeers agent : agents) {
-            agent.close();
-        }
     }
 
     /** Returns a new instance, as after a restart of the agent. */
@@ -179,7 +115,7 @@ class EtcdMemberTest {
         recover(KEEP);
 
         assertThat(log).content().contains("etcd.before-recovery-7/member/snap/db");
-        assertThat(requests).isEmpty();
+        assertThat(others.requests).isEmpty();
     }
 
     @ParameterizedTest
@@ -192,13 +128,13 @@ class EtcdMemberTest {
             member().configure(spec, daemon);
         }
         createData();
-        admits = false;
+        others.responds = false;
         member().advance(spec, EtcdState.LEARNER, fenced::add);
         assertThat(member().hasCompleteData()).isFalse();
 
-        admits = true;
+        others.responds = true;
         recover(KEEP);
-        assertThat(requests).endsWith("ADD_MEMBER 7");
+        assertThat(others.requests).endsWith("ADD_MEMBER 7");
 
         createData();
         // The agent may have been killed between the promotion and recording it.
@@ -223,24 +159,24 @@ class EtcdMemberTest {
         recover(new Recovery(TestCluster.ID, 6, FIRST.host(), SNAPSHOT, 6));
         recover(KEEP);
 
-        assertThat(requests).containsExactly("ADD_MEMBER 6", "ADD_MEMBER 7");
+        assertThat(others.requests).containsExactly("ADD_MEMBER 6", "ADD_MEMBER 7");
     }
 
     @Test
     void anotherNodeSetsItsDataAsideOnlyAfterItHasBeenAdmitted() throws IOException {
-        admits = false;
+        others.responds = false;
         assertThatThrownBy(() -> recover(REJOIN)).isInstanceOf(NotReadyException.class);
         assertThat(log).hasContent("original");
         assertThat(member().needs(REJOIN)).isTrue();
 
-        admits = true;
+        others.responds = true;
         recover(REJOIN).configure(spec, daemon);
         assertThat(log).doesNotExist();
         assertThat(logSetAside).hasContent("original");
         assertThat(config).contains("admitted-members", "state: existing");
 
         member().advance(spec, EtcdState.LEARNER, fenced::add);
-        assertThat(requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
+        assertThat(others.requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
         assertThat(member().isCurrent(7)).isTrue();
     }
 
@@ -364,7 +300,37 @@ class EtcdMemberTest {
         member.configure(spec, daemon);
         member.configure(spec, daemon);
         assertThat(config).contains("admitted-members", "state: existing");
-        assertThat(requests).containsExactly("ADD_MEMBER 0");
+        assertThat(others.requests).containsExactly("ADD_MEMBER 0");
+    }
+
+    @Test
+    void aRemovedMemberJoinsAgainAndKeepsItsOldData() throws IOException {
+        others.listsMember = false;
+        EtcdMember member = member();
+        assertThat(member.wasRemoved(spec)).isTrue();
+
+        member.prepareRejoin();
+        assertThat(member().wasRemoved(spec)).as("without data").isFalse();
+        member().configure(spec, daemon);
+
+        assertThat(paths.node().resolve("etcd.before-rejoin/member/wal/log")).hasContent("original");
+        assertThat(others.requests).containsExactly("IS_MEMBER 0", "ADD_MEMBER 0");
+        assertThat(config).contains("admitted-members", "state: existing");
+    }
+
+    @Test
+    void aMemberCountsAsRemovedOnlyIfAnotherNodeConfirmsIt() throws IOException {
+        EtcdMember member = member();
+        assertThat(member.wasRemoved(spec)).isFalse();
+
+        others.listsMember = false;
+        assertThat(member.wasRemoved(spec)).as("just after a check").isFalse();
+        assertThat(member().wasRemoved(new NodeSpec(spec.assignment(), spec.config(), Set.of(), true)))
+                .as("a node that would create a second etcd")
+                .isFalse();
+
+        others.responds = false;
+        assertThat(member().wasRemoved(spec)).isFalse();
     }
 
     @Test

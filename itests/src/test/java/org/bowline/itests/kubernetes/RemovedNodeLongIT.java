@@ -1,0 +1,78 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.bowline.itests.TestAgents;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A control-plane node is removed while its host is off. After a takeover, that host keeps its etcd data, although etcd
+ * no longer accepts the member.
+ */
+class RemovedNodeLongIT extends KubernetesScenario {
+    private HostFaults hosts;
+    private SiteOperator operator;
+
+    @BeforeAll
+    void start() throws IOException {
+        site = TestAgents.kubernetesSite(SiteOperator.NODES);
+        hosts = new HostFaults(site);
+        operator = new SiteOperator(site, hosts);
+        eventually(operator::repair);
+    }
+
+    @Test
+    @Order(1)
+    void theNodeCanBeAddedAgainAfterATakeover() throws IOException {
+        removeWhileOff(edge(3), "first");
+        hosts.powerOff(edge(2));
+        takeOver(edge(1));
+
+        assertRejoins(edge(3), "first");
+    }
+
+    @Test
+    @Order(2)
+    void theNodeRejoinsIfItsOwnTakeoverForgetsTheRemoval() throws IOException {
+        removeWhileOff(edge(2), "second");
+        hosts.powerOffExcept(List.of());
+        hosts.start(List.of(edge(2)));
+        takeOver(edge(2));
+
+        assertRejoins(edge(2), "second");
+    }
+
+    /** Afterwards, creates a ConfigMap that the node's etcd data lacks. */
+    private void removeWhileOff(Agent node, String configMap) throws IOException {
+        String path = "/cluster/nodes/" + SiteOperator.id(node);
+        hosts.powerOff(node);
+        eventually(() -> assertThat(operator.rest().get("/cluster").findValuesAsText("state"))
+                .contains("away"));
+        eventually(() -> operator.confirm("DELETE", path, Map.of()));
+        eventually(() ->
+                assertThat(operator.rest().get("/cluster").at("/cluster/nodes")).hasSize(SiteOperator.NODES - 1));
+        eventually(() -> operator.shell(operator.leader(), "kubectl create configmap " + configMap));
+    }
+
+    private void takeOver(Agent host) throws IOException {
+        operator.prefer(host);
+        eventually(
+                () -> assertThat(SiteOperator.allows(host, "/leader/takeover")).isTrue());
+        operator.confirm("POST", "/leader/takeover", Map.of());
+    }
+
+    private void assertRejoins(Agent node, String configMap) throws IOException {
+        eventually(operator::repair);
+
+        awaitHealthy(SiteOperator.NODES);
+        assertThat(operator.shell(node, "kubectl get configmaps")).contains(configMap);
+        assertThat(node.base().resolve("data/kubernetes/node/etcd.before-rejoin/member/snap/db"))
+                .isNotEmptyFile();
+    }
+}
