@@ -67,7 +67,9 @@ public final class NodeCredentials {
                         encode.apply(key)));
     }
 
-    /** Issues the certificates if they are missing or an address has changed. May block on another host. */
+    /**
+     * Issues the certificates if they are missing, or the name or an address has changed. May block on another host.
+     */
     public void update(NodeSpec spec) throws IOException {
         if (spec.isControlPlane()) {
             String groups = spec.nodes().stream()
@@ -79,9 +81,11 @@ public final class NodeCredentials {
                             "authorization.yaml",
                             Map.of("config", NodePaths.CONFIG, "prefix", ClusterKeys.HOST_GROUP, "groups", groups)));
         }
-        String addresses = spec.self().address() + (spec.isControlPlane() ? " " + spec.publicApi() : "");
+        // A host that is removed and added again can get another name, and keeps these files after a takeover.
+        String subject = spec.self().name() + " " + spec.self().address()
+                + (spec.isControlPlane() ? " " + spec.publicApi() : "");
         Path marker = NodePaths.CONFIG.resolve("issued-for");
-        if (Files.exists(marker) && Files.readString(marker).equals(addresses)) {
+        if (Files.exists(marker) && Files.readString(marker).equals(subject)) {
             return;
         }
         byte[] publicKey = publicKey();
@@ -98,7 +102,7 @@ public final class NodeCredentials {
         NodePaths.writeConfig("kubelet-server.crt", certificates.kubeletServer());
         writeClient(spec, "kubelet", spec.localApi(), certificates.ca(), certificates.kubelet());
         writeClient(spec, "kube-proxy", spec.localApi(), certificates.ca(), certificates.proxy());
-        NodePaths.writeConfig("issued-for", addresses);
+        NodePaths.writeConfig("issued-for", subject);
     }
 
     /** Keeps an existing key, because running daemons reload their certificates and their key at different times. */
