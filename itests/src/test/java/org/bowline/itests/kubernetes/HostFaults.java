@@ -113,11 +113,7 @@ final class HostFaults {
 
     /** Starts the hosts and the agents that are not running. */
     void startAll() throws IOException {
-        start(hosts);
-    }
-
-    void start(List<Agent> chosen) throws IOException {
-        for (Agent host : chosen) {
+        for (Agent host : hosts) {
             if (!site.host(host).isRunning()) {
                 site.host(host).powerOn();
                 if (withDisk.contains(host)) {
@@ -125,14 +121,18 @@ final class HostFaults {
                 }
             }
         }
-        site.startAgent(chosen.stream().filter(host -> !host.alive()).toArray(Agent[]::new));
+        site.startAgent(hosts.stream().filter(host -> !host.alive()).toArray(Agent[]::new));
     }
 
-    void endAll() throws IOException {
+    void reconnectAll() throws IOException {
         for (Agent host : isolated) {
             site.on(host, "ip link set eth0 up");
         }
         isolated.clear();
+    }
+
+    void endAll() throws IOException {
+        reconnectAll();
         startAll();
         for (Agent host : full) {
             site.on(host, "rm -f " + DISK + "/filler");

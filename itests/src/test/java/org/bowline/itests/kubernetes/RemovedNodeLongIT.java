@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * A control-plane node is removed while its host is off. After a takeover, that host keeps its etcd data, although etcd
- * no longer accepts the member.
+ * A control-plane node is removed while its host is unreachable. After a takeover, that host keeps its etcd data,
+ * although etcd no longer accepts the member.
  */
 class RemovedNodeLongIT extends KubernetesScenario {
     private HostFaults hosts;
@@ -29,8 +29,14 @@ class RemovedNodeLongIT extends KubernetesScenario {
 
     @Test
     @Order(1)
-    void theNodeCanBeAddedAgainAfterATakeover() throws IOException {
-        removeWhileOff(edge(3), "first");
+    void aRenamedHostCanBeAddedAgainAfterATakeover() throws IOException {
+        String id = SiteOperator.id(edge(3));
+        SiteOperator.accepted(
+                edge(3).rest().change("/config/bowline.host", "*", Map.of("values", Map.of("name", "gate"))));
+        eventually(() -> assertThat(edge(1).rest().get("/hosts").findValuesAsText("name"))
+                .contains("gate"));
+        hosts.powerOff(edge(3));
+        remove(id, "first");
         hosts.powerOff(edge(2));
         takeOver(edge(1));
 
@@ -40,24 +46,25 @@ class RemovedNodeLongIT extends KubernetesScenario {
     @Test
     @Order(2)
     void theNodeRejoinsIfItsOwnTakeoverForgetsTheRemoval() throws IOException {
-        removeWhileOff(edge(2), "second");
-        hosts.powerOffExcept(List.of());
-        hosts.start(List.of(edge(2)));
+        String id = SiteOperator.id(edge(2));
+        hosts.isolate(edge(2)); // its kubelet keeps running
+        remove(id, "second");
+        hosts.powerOffExcept(List.of(edge(2)));
+        hosts.reconnectAll();
         takeOver(edge(2));
 
         assertRejoins(edge(2), "second");
     }
 
     /** Afterwards, creates a ConfigMap that the node's etcd data lacks. */
-    private void removeWhileOff(Agent node, String configMap) throws IOException {
-        String path = "/cluster/nodes/" + SiteOperator.id(node);
-        hosts.powerOff(node);
+    private void remove(String id, String configMap) throws IOException {
         eventually(() -> assertThat(operator.rest().get("/cluster").findValuesAsText("state"))
                 .contains("away"));
-        eventually(() -> operator.confirm("DELETE", path, Map.of()));
+        eventually(() -> operator.confirm("DELETE", "/cluster/nodes/" + id, Map.of()));
         eventually(() ->
                 assertThat(operator.rest().get("/cluster").at("/cluster/nodes")).hasSize(SiteOperator.NODES - 1));
-        eventually(() -> operator.shell(operator.leader(), "kubectl create configmap " + configMap));
+        eventually(() -> operator.shell(operator.leader(), "kubectl get --raw /readyz"));
+        operator.shell(operator.leader(), "kubectl create configmap " + configMap);
     }
 
     private void takeOver(Agent host) throws IOException {

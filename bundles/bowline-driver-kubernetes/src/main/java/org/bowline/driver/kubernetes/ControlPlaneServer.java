@@ -56,7 +56,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
                 yield self.node().keys().issue(peer, signing.publicKey());
             }
             case ADD_MEMBER -> etcd(self, request).add(peer.name(), spec.etcdPeerUrl(peer));
-            case IS_MEMBER -> etcd(self, request).member(spec.etcdPeerUrl(peer)).isPresent();
+            case MEMBERS -> etcd(self, request).members();
             case PROMOTE_MEMBER -> {
                 etcd(self, request).promote(spec.etcdPeerUrl(peer));
                 yield true;

@@ -23,8 +23,8 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
         KEYS("the cluster's keys"),
         /** Adds the client to etcd as a learner, and returns the value of {@code initial-cluster}. */
         ADD_MEMBER("admission to etcd"),
-        /** Returns whether etcd lists the client as a member or a learner. */
-        IS_MEMBER("etcd's list of members"),
+        /** Returns etcd's members, including learners. */
+        MEMBERS("etcd's list of members"),
         /** Makes the client a voting member of etcd. */
         PROMOTE_MEMBER("etcd to catch up"),
         /** Returns the cluster's status. */

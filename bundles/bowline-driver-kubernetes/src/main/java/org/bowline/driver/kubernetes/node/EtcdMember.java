@@ -15,6 +15,7 @@ import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.Backoff;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
+import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -60,6 +61,7 @@ final class EtcdMember {
     private final Backoff joins = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private final Backoff removalChecks = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private volatile State state;
+    private boolean removed; // whether the data belongs to a member that etcd has removed
 
     /**
      * @param epoch the last recovery that was carried out
@@ -185,6 +187,7 @@ final class EtcdMember {
         if (Files.exists(data)) {
             AtomicFiles.move(data, aside);
         }
+        removed = false;
     }
 
     /**
@@ -212,29 +215,45 @@ final class EtcdMember {
     }
 
     /**
-     * Returns whether a node with a quorum confirms that etcd has removed this member, which then exits whenever it
-     * starts. That happens if a takeover has forgotten the removal, or if the host kept its data and was added again.
-     * Blocks on other nodes, but asks at most every ten seconds, and otherwise returns false.
+     * Returns whether a node with a quorum has confirmed that etcd has removed this member, which then exits whenever
+     * it starts. That happens if a takeover has forgotten the removal, or if the host kept its data and was added
+     * again.
+     *
+     * @param failed whether etcd has exited. Only then does this block on other nodes, at most every ten seconds
      */
-    boolean wasRemoved(NodeSpec spec) {
+    boolean wasRemoved(NodeSpec spec, boolean failed) {
         // Without its data, a node that may still bootstrap would create a second etcd.
-        if (!hasData() || spec.bootstraps() || !removalChecks.isDue()) {
+        if (!hasData() || spec.bootstraps() || spec.isLeaving(spec.self())) {
             return false;
         }
-        try {
-            return !controlPlane.call(spec, Operation.IS_MEMBER, state.epoch(), Boolean.class);
-        } catch (NotReadyException e) {
-            LOG.debug("Cannot check whether this node is still a member of etcd", e);
-            return false;
-        } finally {
+        if (failed && !removed && removalChecks.isDue()) {
+            try {
+                Etcd.Member[] members = controlPlane.call(spec, Operation.MEMBERS, state.epoch(), Etcd.Member[].class);
+                removed = !EtcdRules.isListed(spec, List.of(members), state.joining());
+            } catch (NotReadyException e) {
+                LOG.debug("Cannot check whether this node is still a member of etcd", e);
+            }
             removalChecks.pauseFor(JOIN_RETRY);
         }
+        return removed;
     }
 
-    /** Sets the data of a member that {@linkplain #wasRemoved was removed} aside. etcd must be stopped. */
-    void prepareRejoin() throws IOException {
+    /**
+     * Replaces a member that {@linkplain #wasRemoved was removed} with a new one. etcd must be stopped.
+     *
+     * @throws NotReadyException until this node has been admitted; its data stays in place until then
+     */
+    void rejoin(NodeSpec spec) throws IOException {
+        String members = controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class);
         setAside(data.resolveSibling("etcd.before-rejoin"));
-        LOG.warn("This node is no longer a member of etcd; it has set its etcd data aside, and is joining again");
+        startJoining(spec, members);
+        LOG.warn("This node was no longer a member of etcd; it has set its etcd data aside, and is joining again");
+    }
+
+    private void startJoining(NodeSpec spec, String members) throws IOException {
+        save(new State(state.epoch(), true, state.unfenced(), state.earlier()));
+        write(spec, members, "existing");
+        joins.pauseFor(JOIN_RETRY);
     }
 
     /**
@@ -254,10 +273,7 @@ final class EtcdMember {
             write(spec, self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            String members = controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class);
-            save(new State(state.epoch(), true, state.unfenced(), state.earlier()));
-            write(spec, members, "existing");
-            joins.pauseFor(JOIN_RETRY);
+            startJoining(spec, controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class));
         }
     }
 

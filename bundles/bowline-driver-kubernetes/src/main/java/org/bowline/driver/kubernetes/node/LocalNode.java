@@ -220,11 +220,11 @@ public final class LocalNode {
                 publish(spec, "Recovering etcd");
             }
             member.recover(spec, due.get(), current, snapshots);
-        } else if (daemons.get("etcd").state() == ComponentState.FAILED && member.wasRemoved(spec)) {
+        } else if (member.wasRemoved(spec, daemons.get("etcd").state() == ComponentState.FAILED)) {
             connection.close();
             daemons.get("kubelet").stop(); // it registers its deleted Node object again only when it starts
             daemons.stop(Daemons.CONTROL_PLANE);
-            member.prepareRejoin();
+            member.rejoin(spec);
         }
         etcdState = EtcdState.UNKNOWN;
         member.configure(spec, daemons.get("etcd"));

@@ -16,6 +16,7 @@ import java.util.Set;
 import org.bowline.api.group.GroupView;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -304,33 +305,44 @@ class EtcdMemberTest {
     }
 
     @Test
-    void aRemovedMemberJoinsAgainAndKeepsItsOldData() throws IOException {
-        others.listsMember = false;
+    void aRemovedMemberSetsItsDataAsideOnceItHasBeenAdmittedAgain() throws IOException {
+        recover(KEEP).advance(spec, EtcdState.LEADER, fenced::add);
         EtcdMember member = member();
-        assertThat(member.wasRemoved(spec)).isTrue();
+        assertThat(member.wasRemoved(spec, true)).isTrue();
 
-        member.prepareRejoin();
-        assertThat(member().wasRemoved(spec)).as("without data").isFalse();
-        member().configure(spec, daemon);
+        others.responds = false;
+        assertThatThrownBy(() -> member.rejoin(spec)).isInstanceOf(NotReadyException.class);
+        assertThat(member.hasCompleteData()).isTrue();
+        assertThat(member.wasRemoved(spec, false)).as("while etcd is stopped").isTrue();
 
-        assertThat(paths.node().resolve("etcd.before-rejoin/member/wal/log")).hasContent("original");
-        assertThat(others.requests).containsExactly("IS_MEMBER 0", "ADD_MEMBER 0");
+        others.responds = true;
+        member.rejoin(spec);
+        member.configure(spec, daemon);
+        assertThat(paths.node().resolve("etcd.before-rejoin/member/snap/db")).hasContent("intact");
+        assertThat(others.requests).containsExactly("MEMBERS 7", "ADD_MEMBER 7");
         assertThat(config).contains("admitted-members", "state: existing");
+
+        createData();
+        assertThat(member.wasRemoved(spec, false)).isFalse();
+        assertThat(member.hasCompleteData()).isFalse();
     }
 
     @Test
-    void aMemberCountsAsRemovedOnlyIfAnotherNodeConfirmsIt() throws IOException {
+    void aMemberCountsAsRemovedOnlyIfItHasFailedAndAnotherNodeConfirmsIt() throws IOException {
+        others.members = List.of(new Etcd.Member("1", FIRST.name(), spec.etcdPeerUrl(FIRST), false));
         EtcdMember member = member();
-        assertThat(member.wasRemoved(spec)).isFalse();
+        assertThat(member.wasRemoved(spec, true)).isFalse();
 
-        others.listsMember = false;
-        assertThat(member.wasRemoved(spec)).as("just after a check").isFalse();
-        assertThat(member().wasRemoved(new NodeSpec(spec.assignment(), spec.config(), Set.of(), true)))
-                .as("a node that would create a second etcd")
-                .isFalse();
+        others.members = List.of();
+        assertThat(member.wasRemoved(spec, true)).as("just after a check").isFalse();
+        assertThat(member().wasRemoved(spec, false)).isFalse();
+        NodeSpec bootstrapping = new NodeSpec(spec.assignment(), spec.config(), Set.of(), true);
+        assertThat(member().wasRemoved(bootstrapping, true)).isFalse();
+        NodeSpec leaving = new NodeSpec(spec.assignment(), spec.config(), Set.of(FIRST.host()), false);
+        assertThat(member().wasRemoved(leaving, true)).isFalse();
 
         others.responds = false;
-        assertThat(member().wasRemoved(spec)).isFalse();
+        assertThat(member().wasRemoved(spec, true)).isFalse();
     }
 
     @Test

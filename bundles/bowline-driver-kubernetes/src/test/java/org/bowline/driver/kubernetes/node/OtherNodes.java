@@ -14,6 +14,7 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
@@ -29,7 +30,7 @@ final class OtherNodes implements ProtocolHandler, AutoCloseable {
     final List<String> requests = new CopyOnWriteArrayList<>();
 
     volatile boolean responds = true;
-    volatile boolean listsMember = true;
+    volatile List<Etcd.Member> members = List.of();
 
     private final TestCluster cluster;
     private final LoopbackNetwork network = new LoopbackNetwork();
@@ -77,7 +78,7 @@ final class OtherNodes implements ProtocolHandler, AutoCloseable {
             requests.add(operation + " " + request.argument(Long.class));
             return switch (operation) {
                 case ADD_MEMBER -> "admitted-members";
-                case IS_MEMBER -> listsMember;
+                case MEMBERS -> members;
                 default -> true;
             };
         });
