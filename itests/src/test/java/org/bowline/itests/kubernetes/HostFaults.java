@@ -113,7 +113,11 @@ final class HostFaults {
 
     /** Starts the hosts and the agents that are not running. */
     void startAll() throws IOException {
-        for (Agent host : hosts) {
+        start(hosts);
+    }
+
+    void start(List<Agent> chosen) throws IOException {
+        for (Agent host : chosen) {
             if (!site.host(host).isRunning()) {
                 site.host(host).powerOn();
                 if (withDisk.contains(host)) {
@@ -121,7 +125,7 @@ final class HostFaults {
                 }
             }
         }
-        site.startAgent(hosts.stream().filter(host -> !host.alive()).toArray(Agent[]::new));
+        site.startAgent(chosen.stream().filter(host -> !host.alive()).toArray(Agent[]::new));
     }
 
     void reconnectAll() throws IOException {

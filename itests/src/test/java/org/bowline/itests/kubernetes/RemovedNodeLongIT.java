@@ -52,6 +52,10 @@ class RemovedNodeLongIT extends KubernetesScenario {
         hosts.powerOffExcept(List.of(edge(2)));
         hosts.reconnectAll();
         takeOver(edge(2));
+        hosts.start(List.of(edge(1))); // alone, because two leaders with a quorum would refuse the takeover
+        eventually(
+                () -> assertThat(SiteOperator.allows(edge(1), "/leader/yield")).isTrue());
+        edge(1).rest().post("/leader/yield", Map.of());
 
         assertRejoins(edge(2), "second");
     }
