@@ -50,8 +50,8 @@ public final class ControlPlaneServer implements ProtocolHandler {
             case KEYS -> self.node().keys();
             case SIGN -> {
                 NodeCredentials.SigningRequest signing = request.argument(NodeCredentials.SigningRequest.class);
-                if (!peer.address().equals(signing.address())) {
-                    throw new IOException("the node's new address is not known here yet");
+                if (!peer.name().equals(signing.name()) || !peer.address().equals(signing.address())) {
+                    throw new IOException("the node's new name or address is not known here yet");
                 }
                 yield self.node().keys().issue(peer, signing.publicKey());
             }

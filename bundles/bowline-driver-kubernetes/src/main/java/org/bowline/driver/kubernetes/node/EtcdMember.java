@@ -61,7 +61,7 @@ final class EtcdMember {
     private final Backoff joins = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private final Backoff removalChecks = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private volatile State state;
-    private boolean removed; // whether the data belongs to a member that etcd has removed
+    private boolean removed; // the last result of wasRemoved for the current data
 
     /**
      * @param epoch the last recovery that was carried out
@@ -215,18 +215,19 @@ final class EtcdMember {
     }
 
     /**
-     * Returns whether a node with a quorum has confirmed that etcd has removed this member, which then exits whenever
-     * it starts. That happens if a takeover has forgotten the removal, or if the host kept its data and was added
-     * again.
+     * Returns whether a node with a quorum confirms that etcd has removed this member, which then exits whenever it
+     * starts. That happens if a takeover has forgotten the removal, or if the host kept its data and was added again.
+     * An earlier confirmation does not count, because this node's data is needed if the other nodes are lost.
      *
-     * @param failed whether etcd has exited. Only then does this block on other nodes, at most every ten seconds
+     * @param failed whether etcd has exited. If so, this blocks on other nodes every ten seconds; after a confirmation,
+     *     on every call
      */
     boolean wasRemoved(NodeSpec spec, boolean failed) {
         // Without its data, a node that may still bootstrap would create a second etcd.
-        if (!hasData() || spec.bootstraps() || spec.isLeaving(spec.self())) {
-            return false;
-        }
-        if (failed && !removed && removalChecks.isDue()) {
+        boolean mayRejoin = hasData() && !spec.bootstraps() && !spec.isLeaving(spec.self());
+        boolean due = removed || (failed && removalChecks.isDue());
+        removed = false;
+        if (mayRejoin && due) {
             try {
                 Etcd.Member[] members = controlPlane.call(spec, Operation.MEMBERS, state.epoch(), Etcd.Member[].class);
                 removed = !EtcdRules.isListed(spec, List.of(members), state.joining());

@@ -65,6 +65,7 @@ public final class LocalNode {
     private final StorageFence fence;
     private final Daemons daemons;
     private volatile @Nullable NodeHttpClient http;
+    private String httpName = ""; // the node's name when that client was created
     private volatile @Nullable Etcd etcd;
     private EtcdState etcdState = EtcdState.UNKNOWN;
     private NodeReadiness readiness = NodeReadiness.UNKNOWN;
@@ -196,7 +197,14 @@ public final class LocalNode {
     }
 
     private NodeHttpClient connect(NodeSpec spec) throws IOException {
+        if (http != null
+                && !spec.isControlPlane()
+                && !httpName.equals(spec.self().name())) {
+            http.close(); // a worker's certificate names its node
+            http = null;
+        }
         if (http == null) {
+            httpName = spec.self().name();
             if (spec.isControlPlane()) {
                 etcd = new Etcd(new NodeHttpClient(Etcd.URL, NodePaths.CONFIG, "etcd-ca.crt", "etcd.crt"));
                 Files.deleteIfExists(paths.root().resolve("admin.conf"));

@@ -33,7 +33,7 @@ public final class NodeCredentials {
     private final ControlPlaneClient controlPlane;
 
     /** A worker's request for its certificates. */
-    public record SigningRequest(String address, byte[] publicKey) {}
+    public record SigningRequest(String name, String address, byte[] publicKey) {}
 
     public NodeCredentials(NodePaths paths, ControlPlaneClient controlPlane) {
         this.keysFile = new StateFile(paths.keys());
@@ -95,7 +95,8 @@ public final class NodeCredentials {
             certificates = keys.issue(spec.self(), publicKey);
             writeControlPlane(spec, keys, publicKey);
         } else {
-            SigningRequest request = new SigningRequest(spec.self().address(), publicKey);
+            SigningRequest request =
+                    new SigningRequest(spec.self().name(), spec.self().address(), publicKey);
             certificates = controlPlane.call(spec, Operation.SIGN, request, ClusterKeys.NodeCertificates.class);
         }
         NodePaths.writeConfig("ca.crt", certificates.ca());

@@ -313,13 +313,13 @@ class EtcdMemberTest {
         others.responds = false;
         assertThatThrownBy(() -> member.rejoin(spec)).isInstanceOf(NotReadyException.class);
         assertThat(member.hasCompleteData()).isTrue();
-        assertThat(member.wasRemoved(spec, false)).as("while etcd is stopped").isTrue();
 
         others.responds = true;
+        assertThat(member.wasRemoved(spec, false)).as("while etcd is stopped").isTrue();
         member.rejoin(spec);
         member.configure(spec, daemon);
         assertThat(paths.node().resolve("etcd.before-rejoin/member/snap/db")).hasContent("intact");
-        assertThat(others.requests).containsExactly("MEMBERS 7", "ADD_MEMBER 7");
+        assertThat(others.requests).containsExactly("MEMBERS 7", "MEMBERS 7", "ADD_MEMBER 7");
         assertThat(config).contains("admitted-members", "state: existing");
 
         createData();
@@ -341,8 +341,12 @@ class EtcdMemberTest {
         NodeSpec leaving = new NodeSpec(spec.assignment(), spec.config(), Set.of(FIRST.host()), false);
         assertThat(member().wasRemoved(leaving, true)).isFalse();
 
+        EtcdMember waiting = member();
+        assertThat(waiting.wasRemoved(spec, true)).isTrue();
         others.responds = false;
-        assertThat(member().wasRemoved(spec, true)).isFalse();
+        assertThat(waiting.wasRemoved(spec, false))
+                .as("after the loss of the other nodes")
+                .isFalse();
     }
 
     @Test
