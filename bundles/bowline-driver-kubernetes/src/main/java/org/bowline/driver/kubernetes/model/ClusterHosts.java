@@ -39,7 +39,15 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
     public boolean quorumLost() {
         long alive = liveEtcdMembers();
         boolean stopped = Set.copyOf(reachableMembers()).equals(Set.of(EtcdState.NO_QUORUM));
-        return (alive > 0 || stopped) && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
+        boolean hasStarted = alive > 0 || stopped || hasFailedWithoutMajority();
+        return hasStarted && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
+    }
+
+    /** A member that keeps exiting, such as one that etcd has removed, may have the last copy of the data. */
+    private boolean hasFailedWithoutMajority() {
+        return 2 * reachableMembers().size() <= spec.controlPlane().size()
+                && spec.controlPlane().stream()
+                        .anyMatch(node -> reports.of(node).components().get("etcd") == ComponentState.FAILED);
     }
 
     private List<EtcdState> reachableMembers() {

@@ -197,6 +197,22 @@ class StatusRulesTest {
     }
 
     @Test
+    void theQuorumIsLostIfTheLastReachableMemberKeepsExiting() throws IOException {
+        NodeReports.Report failed =
+                new NodeReports.Report(Map.of("etcd", ComponentState.FAILED), EtcdState.UNKNOWN, false, "");
+        for (Peer node : List.of(FIRST, SECOND, THIRD)) {
+            cluster.reports(node).publish(failed);
+        }
+        cluster.powerOff(THIRD);
+        assertThat(status().quorumLost())
+                .as("while a restart can bring it back")
+                .isFalse();
+
+        cluster.powerOff(SECOND);
+        assertThat(status().quorumLost()).isTrue();
+    }
+
+    @Test
     void alarmsAndNodeConditionsAreProblems() throws IOException {
         cluster.report(SECOND, EtcdState.ALARM);
         objects.remove(2);
