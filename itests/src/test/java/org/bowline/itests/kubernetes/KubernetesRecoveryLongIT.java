@@ -309,8 +309,10 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
                     .filteredOn(node -> node.path("name").asText().equals(server.name()))
                     .extracting(node -> node.path("etcd").asText())
                     .containsAnyOf("leader", "follower"));
-            assertThat(server.rest().get("/kubernetes").path("problems").toString())
-                    .contains("link:follow");
+            // The takeover is announced with a backoff, so it can arrive after etcd has started.
+            eventually(() -> assertThat(
+                            server.rest().get("/kubernetes").path("problems").toString())
+                    .contains("link:follow"));
             assertThat(site.on(server, "ps -e -o comm=")).contains("etcd").doesNotContain("kube-apiserver", "kubelet");
         }
 
