@@ -182,11 +182,7 @@ class StatusRulesTest {
 
     @Test
     void theQuorumIsLostIfAllReachableMembersAreStoppedByARecovery() throws IOException {
-        NodeReports.Report stopped =
-                new NodeReports.Report(Map.of("etcd", ComponentState.WAITING), EtcdState.NO_QUORUM, false, "");
-        for (Peer node : List.of(FIRST, SECOND, THIRD)) {
-            cluster.reports(node).publish(stopped);
-        }
+        reportAllMembers(ComponentState.WAITING, EtcdState.NO_QUORUM);
         assertThat(status().quorumLost()).as("if the seed's restore fails").isTrue();
 
         cluster.powerOff(THIRD);
@@ -198,11 +194,7 @@ class StatusRulesTest {
 
     @Test
     void theQuorumIsLostIfTheLastReachableMemberKeepsExiting() throws IOException {
-        NodeReports.Report failed =
-                new NodeReports.Report(Map.of("etcd", ComponentState.FAILED), EtcdState.UNKNOWN, false, "");
-        for (Peer node : List.of(FIRST, SECOND, THIRD)) {
-            cluster.reports(node).publish(failed);
-        }
+        reportAllMembers(ComponentState.FAILED, EtcdState.UNKNOWN);
         cluster.powerOff(THIRD);
         assertThat(status().quorumLost())
                 .as("while a restart can bring it back")
@@ -210,6 +202,12 @@ class StatusRulesTest {
 
         cluster.powerOff(SECOND);
         assertThat(status().quorumLost()).isTrue();
+    }
+
+    private void reportAllMembers(ComponentState process, EtcdState member) throws IOException {
+        for (Peer node : List.of(FIRST, SECOND, THIRD)) {
+            cluster.reports(node).publish(new NodeReports.Report(Map.of("etcd", process), member, false, ""));
+        }
     }
 
     @Test
