@@ -29,31 +29,35 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
 
     /** Returns whether the etcd member of any reachable node has a quorum. */
     public boolean hasQuorum() {
-        return reachableMembers().stream().anyMatch(EtcdState::hasQuorum);
+        return reachableMembers().stream().anyMatch(member -> member.etcd().hasQuorum());
     }
 
     /**
-     * Returns whether etcd has no quorum because too few members are left, and not because of an election or a restart.
-     * A recovery stops all members but its seed, so none may be left if the seed is lost or cannot restore its data.
+     * Returns whether etcd has no quorum because too few members are left, and not because of an election or because
+     * the nodes have not started etcd yet.
      */
     public boolean quorumLost() {
         long alive = liveEtcdMembers();
-        boolean stopped = Set.copyOf(reachableMembers()).equals(Set.of(EtcdState.NO_QUORUM));
-        boolean hasStarted = alive > 0 || stopped || hasFailedWithoutMajority();
+        List<NodeReports.Report> members = reachableMembers();
+        boolean hasStarted =
+                alive > 0 || (!members.isEmpty() && members.stream().allMatch(this::cannotVote));
         return hasStarted && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
     }
 
-    /** A member that keeps exiting, such as one that etcd has removed, may have the last copy of the data. */
-    private boolean hasFailedWithoutMajority() {
-        return 2 * reachableMembers().size() <= spec.controlPlane().size()
-                && spec.controlPlane().stream()
-                        .anyMatch(node -> reports.of(node).components().get("etcd") == ComponentState.FAILED);
+    /**
+     * Returns whether a member without a process was stopped by a recovery, or has exited. Either may have the last
+     * copy of the data. If the only member exits, the cause is on its host, and is reported there.
+     */
+    private boolean cannotVote(NodeReports.Report member) {
+        boolean exited = member.components().get("etcd") == ComponentState.FAILED;
+        return member.etcd() == EtcdState.NO_QUORUM
+                || (exited && spec.controlPlane().size() > 1);
     }
 
-    private List<EtcdState> reachableMembers() {
+    private List<NodeReports.Report> reachableMembers() {
         return spec.controlPlane().stream()
                 .filter(reports::isReachable)
-                .map(node -> reports.of(node).etcd())
+                .map(reports::of)
                 .toList();
     }
 }

@@ -57,8 +57,9 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         }
         if (job.snapshot().isEmpty()) {
             plan.change("", "etcd continues with a copy of the data on " + name)
-                    .warning("Changes that " + name
-                            + " has not applied are lost, including all from the time that it was offline")
+                    .warning(
+                            "Changes that " + name
+                                    + " has not applied are lost, including all from the time that it was offline or removed from the cluster")
                     .warning("Volumes on lost hosts stay unavailable until the host returns or you use volume:restore")
                     .warning("Afterwards, replace or remove the nodes that are lost for good");
         } else {

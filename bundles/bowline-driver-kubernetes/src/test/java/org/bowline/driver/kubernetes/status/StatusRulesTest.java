@@ -193,15 +193,19 @@ class StatusRulesTest {
     }
 
     @Test
-    void theQuorumIsLostIfTheLastReachableMemberKeepsExiting() throws IOException {
+    void theQuorumIsLostIfAllReachableMembersKeepExiting() throws IOException {
         reportAllMembers(ComponentState.FAILED, EtcdState.UNKNOWN);
         cluster.powerOff(THIRD);
-        assertThat(status().quorumLost())
-                .as("while a restart can bring it back")
-                .isFalse();
+        assertThat(status().quorumLost()).isTrue();
+
+        cluster.reports(SECOND).withdraw();
+        assertThat(status().quorumLost()).as("while an agent starts").isFalse();
 
         cluster.powerOff(SECOND);
-        assertThat(status().quorumLost()).isTrue();
+        assertThat(status().quorumLost()).as("on the last node").isTrue();
+
+        cluster.nodes.removeAll(List.of(SECOND, THIRD));
+        assertThat(status().quorumLost()).as("with a single member").isFalse();
     }
 
     private void reportAllMembers(ComponentState process, EtcdState member) throws IOException {
