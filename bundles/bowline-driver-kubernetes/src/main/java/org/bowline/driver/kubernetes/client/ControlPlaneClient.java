@@ -21,7 +21,7 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
         SIGN("its certificates"),
         /** Returns the cluster's keys to another control-plane node. */
         KEYS("the cluster's keys"),
-        /** Adds the client to etcd as a learner, and returns the value of {@code initial-cluster}. */
+        /** Adds the client to etcd as a learner, and returns its {@link Etcd.Admission}. */
         ADD_MEMBER("admission to etcd"),
         /** Returns etcd's members, including learners. */
         MEMBERS("etcd's list of members"),

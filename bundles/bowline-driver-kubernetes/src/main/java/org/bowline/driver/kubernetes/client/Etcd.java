@@ -30,6 +30,16 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
      */
     public record Member(String id, String name, String peerUrl, boolean learner) {}
 
+    /**
+     * A new member that has not started yet.
+     *
+     * @param initialCluster the member's value of {@code initial-cluster}
+     */
+    public record Admission(String memberId, String initialCluster) {}
+
+    /** @param memberId empty if the member does not respond */
+    public record MemberStatus(EtcdState state, Optional<String> memberId) {}
+
     // The gateway's messages. It omits fields that are zero, false or empty.
     record Header(@JsonProperty("member_id") String memberId) {}
 
@@ -68,11 +78,12 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
         }
     }
 
-    public EtcdState state() {
+    public MemberStatus status() {
         try {
-            return query("/v3/maintenance/status", Status.class).state();
+            Status status = query("/v3/maintenance/status", Status.class);
+            return new MemberStatus(status.state(), Optional.of(status.header().memberId()));
         } catch (IOException e) {
-            return EtcdState.UNKNOWN;
+            return new MemberStatus(EtcdState.UNKNOWN, Optional.empty());
         }
     }
 
@@ -92,27 +103,30 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
                 .findFirst();
     }
 
+    private Member require(String peerUrl) throws IOException {
+        return member(peerUrl).orElseThrow(() -> new IOException(peerUrl + " is not a member of etcd"));
+    }
+
     /**
      * Adds a node that has no data as a learner. An earlier member with the same URL is removed first, because a member
      * that has lost its log must not vote. Can be repeated until the node has started.
-     *
-     * @return the node's value of {@code initial-cluster}
      */
-    public String add(String name, String peerUrl) throws IOException {
+    public Admission add(String name, String peerUrl) throws IOException {
         if (member(peerUrl).filter(old -> !old.name().isEmpty()).isPresent()) {
             remove(peerUrl);
         }
         if (member(peerUrl).isEmpty()) {
             changeMembers("add", Map.of("peerURLs", List.of(peerUrl), "isLearner", true));
         }
-        return members().stream()
+        String initialCluster = members().stream()
                 .map(member -> (member.peerUrl().equals(peerUrl) ? name : member.name()) + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
+        return new Admission(require(peerUrl).id(), initialCluster);
     }
 
     /** Makes a learner a voter. Fails until the learner has caught up. */
     public void promote(String peerUrl) throws IOException {
-        Member member = member(peerUrl).orElseThrow(() -> new IOException(peerUrl + " is not a member of etcd"));
+        Member member = require(peerUrl);
         if (member.learner()) {
             changeMembers("promote", Map.of("ID", member.id()));
         }

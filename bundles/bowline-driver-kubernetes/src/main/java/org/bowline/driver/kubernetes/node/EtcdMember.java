@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -22,6 +23,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.model.Templates;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,15 +63,21 @@ final class EtcdMember {
     private final Backoff joins = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private final Backoff removalChecks = new Backoff(System::nanoTime, JOIN_RETRY, JOIN_RETRY);
     private volatile State state;
-    private boolean removed; // the last result of wasRemoved for the current data
+    private boolean removed; // whether the last check has confirmed the removal of the current data's member
 
     /**
      * @param epoch the last recovery that was carried out
      * @param joining whether the member has been admitted, but may not have received the cluster's data yet
      * @param unfenced whether the recovered objects may still lead to replaced volumes
      * @param earlier the epochs that this member has left
+     * @param id etcd's id of the member; null until it has been admitted or has responded
      */
-    private record State(long epoch, boolean joining, boolean unfenced, List<Long> earlier) {}
+    private record State(
+            long epoch,
+            boolean joining,
+            boolean unfenced,
+            List<Long> earlier,
+            @Nullable String id) {}
 
     /** The file from which etcd reads its configuration when it starts. */
     interface ConfigFile {
@@ -85,7 +93,7 @@ final class EtcdMember {
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
                 .read(bytes -> Json.MAPPER.readValue(bytes, State.class))
-                .orElse(new State(0, false, false, List.of()));
+                .orElse(new State(0, false, false, List.of(), null));
     }
 
     private boolean hasData() {
@@ -145,12 +153,13 @@ final class EtcdMember {
         Path source = recovery.snapshot().isEmpty() ? database(recovery) : snapshots.file(recovery.snapshot());
         boolean seed =
                 EtcdRules.becomesSeed(recovery, spec.self().host(), Files.isRegularFile(source), state.joining());
+        String id = null;
         if (seed) {
             Path restored = FileTree.startAttempt(attempts); // the restore of a previous agent may still be running
             try {
                 restore(spec, recovery, programs, source, restored);
                 // Saved first, so that the restored data never serves unfenced, and a failure sets nothing aside.
-                save(new State(state.epoch(), state.joining(), true, state.earlier()));
+                save(new State(state.epoch(), state.joining(), true, state.earlier(), null));
                 setAside(aside(recovery));
                 AtomicFiles.move(restored, data);
             } finally {
@@ -158,13 +167,14 @@ final class EtcdMember {
             }
         } else {
             FileTree.delete(attempts);
-            String members = controlPlane.call(spec, Operation.ADD_MEMBER, recovery.epoch(), String.class);
+            Etcd.Admission admission = requestAdmission(spec, recovery.epoch());
             setAside(aside(recovery));
-            write(spec, members, "existing");
+            write(spec, admission.initialCluster(), "existing");
+            id = admission.memberId();
         }
         List<Long> earlier = new ArrayList<>(state.earlier());
         earlier.add(state.epoch());
-        save(new State(recovery.epoch(), !seed, seed, earlier));
+        save(new State(recovery.epoch(), !seed, seed, earlier, id));
         joins.pauseFor(JOIN_RETRY);
         LOG.warn("Recovering etcd: {}", seed ? "this node is now the only member" : "this node is joining again");
     }
@@ -215,45 +225,53 @@ final class EtcdMember {
     }
 
     /**
-     * Returns whether a node with a quorum confirms that etcd has removed this member, which then exits whenever it
-     * starts. That happens if a takeover has forgotten the removal, or if the host kept its data and was added again.
-     * An earlier confirmation does not count, because this node's data is needed if the other nodes are lost.
+     * Asks a node with a quorum whether etcd has removed this member, which then exits whenever it starts. That happens
+     * if a takeover has forgotten the removal, or if the host kept its data and was added again. An earlier
+     * confirmation does not count, because this node's data is needed if the other nodes are lost.
      *
      * @param failed whether etcd has exited. If so, this blocks on other nodes every ten seconds; after a confirmation,
      *     on every call
      */
-    boolean wasRemoved(NodeSpec spec, boolean failed) {
+    void checkRemoval(NodeSpec spec, boolean failed) {
         // Without its data, a node that may still bootstrap would create a second etcd.
-        boolean mayRejoin = hasData() && !spec.bootstraps() && !spec.isLeaving(spec.self());
+        boolean mayRejoin = hasData() && state.id() != null && !spec.bootstraps() && !spec.isLeaving(spec.self());
         boolean due = removed || (failed && removalChecks.isDue());
         removed = false;
         if (mayRejoin && due) {
             try {
                 Etcd.Member[] members = controlPlane.call(spec, Operation.MEMBERS, state.epoch(), Etcd.Member[].class);
-                removed = !EtcdRules.isListed(spec, List.of(members), state.joining());
+                removed = Stream.of(members).noneMatch(member -> member.id().equals(state.id()));
             } catch (NotReadyException e) {
                 LOG.debug("Cannot check whether this node is still a member of etcd", e);
             }
             removalChecks.pauseFor(JOIN_RETRY);
         }
+    }
+
+    /** Returns the result of the last {@link #checkRemoval}. */
+    boolean isRemoved() {
         return removed;
     }
 
     /**
-     * Replaces a member that {@linkplain #wasRemoved was removed} with a new one. etcd must be stopped.
+     * Replaces a member that {@linkplain #isRemoved was removed} with a new one. etcd must be stopped.
      *
      * @throws NotReadyException until this node has been admitted; its data stays in place until then
      */
     void rejoin(NodeSpec spec) throws IOException {
-        String members = controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class);
+        Etcd.Admission admission = requestAdmission(spec, state.epoch());
         setAside(data.resolveSibling("etcd.before-rejoin"));
-        startJoining(spec, members);
+        startJoining(spec, admission);
         LOG.warn("This node was no longer a member of etcd; it has set its etcd data aside, and is joining again");
     }
 
-    private void startJoining(NodeSpec spec, String members) throws IOException {
-        save(new State(state.epoch(), true, state.unfenced(), state.earlier()));
-        write(spec, members, "existing");
+    private Etcd.Admission requestAdmission(NodeSpec spec, long epoch) throws NotReadyException {
+        return controlPlane.call(spec, Operation.ADD_MEMBER, epoch, Etcd.Admission.class);
+    }
+
+    private void startJoining(NodeSpec spec, Etcd.Admission admission) throws IOException {
+        save(new State(state.epoch(), true, state.unfenced(), state.earlier(), admission.memberId()));
+        write(spec, admission.initialCluster(), "existing");
         joins.pauseFor(JOIN_RETRY);
     }
 
@@ -274,7 +292,14 @@ final class EtcdMember {
             write(spec, self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            startJoining(spec, controlPlane.call(spec, Operation.ADD_MEMBER, state.epoch(), String.class));
+            startJoining(spec, requestAdmission(spec, state.epoch()));
+        }
+    }
+
+    /** Records the id that the running member reports. A first node and a seed have no other source for it. */
+    void recordId(String id) throws IOException {
+        if (!id.equals(state.id())) {
+            save(new State(state.epoch(), state.joining(), state.unfenced(), state.earlier(), id));
         }
     }
 
@@ -282,7 +307,7 @@ final class EtcdMember {
     Optional<String> advance(NodeSpec spec, EtcdState now, StorageFence fence) throws IOException {
         boolean voter = now == EtcdState.LEARNER ? promote(spec) : now.hasQuorum();
         if (voter && state.joining()) {
-            save(new State(state.epoch(), false, state.unfenced(), state.earlier()));
+            save(new State(state.epoch(), false, state.unfenced(), state.earlier(), state.id()));
         }
         if (now.hasQuorum() && state.unfenced()) {
             try {
@@ -293,7 +318,7 @@ final class EtcdMember {
                         : "";
                 return Optional.of("the replaced volumes are not fenced yet. " + cause + e.getMessage());
             }
-            save(new State(state.epoch(), false, false, state.earlier()));
+            save(new State(state.epoch(), false, false, state.earlier(), state.id()));
         }
         return switch (now) {
             case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm

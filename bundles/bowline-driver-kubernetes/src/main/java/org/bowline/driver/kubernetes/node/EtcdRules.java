@@ -1,8 +1,6 @@
 package org.bowline.driver.kubernetes.node;
 
-import java.util.List;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 
 /** Decides what an {@link EtcdMember} does with its data. */
@@ -25,20 +23,6 @@ final class EtcdRules {
             return Start.CONTINUE;
         }
         return spec.bootstraps() && epoch == 0 ? Start.BOOTSTRAP : Start.JOIN;
-    }
-
-    /**
-     * Returns whether etcd lists this node. The peer URL is not enough, because another host may have had the node's
-     * number in a change that a takeover has forgotten.
-     *
-     * @param joining whether the node has been admitted, and may not have published its name yet
-     */
-    static boolean isListed(NodeSpec spec, List<Etcd.Member> members, boolean joining) {
-        return members.stream()
-                .filter(member -> member.peerUrl().equals(spec.etcdPeerUrl(spec.self())))
-                .anyMatch(member -> member.name().isEmpty()
-                        ? joining
-                        : member.name().equals(spec.self().name()));
     }
 
     /**

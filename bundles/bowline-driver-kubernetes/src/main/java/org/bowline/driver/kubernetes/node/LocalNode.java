@@ -184,7 +184,7 @@ public final class LocalNode {
             ProcessSupervisor old = daemons.get("etcd").supervisor();
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
                 connect(spec);
-                EtcdState state = etcd().state();
+                EtcdState state = etcd().status().state();
                 boolean costsQuorum =
                         UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"));
                 etcdUpgrade.prepare(state, costsQuorum, System.nanoTime());
@@ -228,18 +228,12 @@ public final class LocalNode {
                 publish(spec, "Recovering etcd");
             }
             member.recover(spec, due.get(), current, snapshots);
-        } else if (member.wasRemoved(spec, daemons.get("etcd").state() == ComponentState.FAILED)) {
-            connection.close();
-            daemons.get("kubelet").stop(); // it registers its deleted Node object again only when it starts
-            daemons.stop(Daemons.CONTROL_PLANE);
-            member.rejoin(spec);
+        } else {
+            rejoinIfRemoved(spec);
         }
         etcdState = EtcdState.UNKNOWN;
         member.configure(spec, daemons.get("etcd"));
-        boolean stored = daemons.get("etcd").run(current, values, "", () -> {
-            etcdState = etcd().state();
-            return member.advance(spec, etcdState, fence);
-        });
+        boolean stored = daemons.get("etcd").run(current, values, "", () -> checkEtcd(spec));
         reportedRecoveries.update(spec);
         Optional<String> superseded = reportedRecoveries.checkSuperseded(spec, recovery, member.epoch());
         boolean served = run("kube-apiserver", stored && superseded.isEmpty(), values, "", "/readyz");
@@ -250,6 +244,25 @@ public final class LocalNode {
             reports.publishEpoch(recovery.epoch());
         }
         return superseded.or(() -> daemons.firstProblem(List.of("etcd", "kube-apiserver")));
+    }
+
+    private void rejoinIfRemoved(NodeSpec spec) throws IOException {
+        member.checkRemoval(spec, daemons.get("etcd").state() == ComponentState.FAILED);
+        if (member.isRemoved()) {
+            connection.close();
+            daemons.get("kubelet").stop(); // it registers its deleted Node object again only when it starts
+            daemons.stop(Daemons.CONTROL_PLANE);
+            member.rejoin(spec);
+        }
+    }
+
+    private Optional<String> checkEtcd(NodeSpec spec) throws IOException {
+        Etcd.MemberStatus status = etcd().status();
+        etcdState = status.state();
+        if (status.memberId().isPresent()) {
+            member.recordId(status.memberId().get());
+        }
+        return member.advance(spec, etcdState, fence);
     }
 
     private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)

@@ -304,18 +304,24 @@ class EtcdMemberTest {
         assertThat(others.requests).containsExactly("ADD_MEMBER 0");
     }
 
+    private static boolean isRemoved(EtcdMember member, NodeSpec spec, boolean failed) {
+        member.checkRemoval(spec, failed);
+        return member.isRemoved();
+    }
+
     @Test
     void aRemovedMemberSetsItsDataAsideOnceItHasBeenAdmittedAgain() throws IOException {
         recover(KEEP).advance(spec, EtcdState.LEADER, fenced::add);
+        member().recordId("own");
         EtcdMember member = member();
-        assertThat(member.wasRemoved(spec, true)).isTrue();
+        assertThat(isRemoved(member, spec, true)).isTrue();
 
         others.responds = false;
         assertThatThrownBy(() -> member.rejoin(spec)).isInstanceOf(NotReadyException.class);
         assertThat(member.hasCompleteData()).isTrue();
 
         others.responds = true;
-        assertThat(member.wasRemoved(spec, false)).as("while etcd is stopped").isTrue();
+        assertThat(isRemoved(member, spec, false)).as("while etcd is stopped").isTrue();
         member.rejoin(spec);
         member.configure(spec, daemon);
         assertThat(paths.node().resolve("etcd.before-rejoin/member/snap/db")).hasContent("intact");
@@ -323,28 +329,44 @@ class EtcdMemberTest {
         assertThat(config).contains("admitted-members", "state: existing");
 
         createData();
-        assertThat(member.wasRemoved(spec, false)).isFalse();
+        assertThat(isRemoved(member, spec, false)).isFalse();
         assertThat(member.hasCompleteData()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a"})
+    void aMemberIsIdentifiedByItsIdAndNotByItsNameOrUrl(String name) throws IOException {
+        recover(REJOIN);
+        createData();
+        others.members = List.of(new Etcd.Member("admitted", name, spec.etcdPeerUrl(FIRST), true));
+        assertThat(isRemoved(member(), spec, true)).isFalse();
+
+        others.members = List.of(new Etcd.Member("successor", name, spec.etcdPeerUrl(FIRST), true));
+        assertThat(isRemoved(member(), spec, true)).isTrue();
     }
 
     @Test
     void aMemberCountsAsRemovedOnlyIfItHasFailedAndAnotherNodeConfirmsIt() throws IOException {
-        others.members = List.of(new Etcd.Member("1", FIRST.name(), spec.etcdPeerUrl(FIRST), false));
+        assertThat(isRemoved(member(), spec, true))
+                .as("before it has responded")
+                .isFalse();
+        others.members = List.of(new Etcd.Member("own", FIRST.name(), spec.etcdPeerUrl(FIRST), false));
         EtcdMember member = member();
-        assertThat(member.wasRemoved(spec, true)).isFalse();
+        member.recordId("own");
+        assertThat(isRemoved(member, spec, true)).isFalse();
 
         others.members = List.of();
-        assertThat(member.wasRemoved(spec, true)).as("just after a check").isFalse();
-        assertThat(member().wasRemoved(spec, false)).isFalse();
+        assertThat(isRemoved(member, spec, true)).as("just after a check").isFalse();
+        assertThat(isRemoved(member(), spec, false)).isFalse();
         NodeSpec bootstrapping = new NodeSpec(spec.assignment(), spec.config(), Set.of(), true);
-        assertThat(member().wasRemoved(bootstrapping, true)).isFalse();
+        assertThat(isRemoved(member(), bootstrapping, true)).isFalse();
         NodeSpec leaving = new NodeSpec(spec.assignment(), spec.config(), Set.of(FIRST.host()), false);
-        assertThat(member().wasRemoved(leaving, true)).isFalse();
+        assertThat(isRemoved(member(), leaving, true)).isFalse();
 
         EtcdMember waiting = member();
-        assertThat(waiting.wasRemoved(spec, true)).isTrue();
+        assertThat(isRemoved(waiting, spec, true)).isTrue();
         others.responds = false;
-        assertThat(waiting.wasRemoved(spec, false))
+        assertThat(isRemoved(waiting, spec, false))
                 .as("after the loss of the other nodes")
                 .isFalse();
     }

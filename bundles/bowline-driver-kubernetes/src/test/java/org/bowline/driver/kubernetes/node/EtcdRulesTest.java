@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.node.EtcdRules.Start;
@@ -32,22 +31,6 @@ class EtcdRulesTest {
         assertThat(EtcdRules.start(first, true, 0)).isEqualTo(Start.CONTINUE);
         assertThat(EtcdRules.start(first, false, 1)).isEqualTo(Start.JOIN);
         assertThat(EtcdRules.start(joined, false, 0)).isEqualTo(Start.JOIN);
-    }
-
-    @Test
-    void anotherHostsMemberWithTheSamePeerUrlIsNotThisNode() throws IOException {
-        NodeSpec spec = new TestCluster().spec(FIRST);
-        String url = spec.etcdPeerUrl(FIRST);
-        List<Etcd.Member> own = List.of(new Etcd.Member("1", FIRST.name(), url, false));
-        List<Etcd.Member> successor = List.of(new Etcd.Member("2", "successor", url, false));
-        List<Etcd.Member> notStarted = List.of(new Etcd.Member("3", "", url, true));
-        List<Etcd.Member> elsewhere = List.of(new Etcd.Member("4", "", spec.etcdPeerUrl(SECOND), true));
-
-        assertThat(EtcdRules.isListed(spec, own, false)).isTrue();
-        assertThat(EtcdRules.isListed(spec, successor, true)).isFalse();
-        assertThat(EtcdRules.isListed(spec, notStarted, true)).isTrue();
-        assertThat(EtcdRules.isListed(spec, notStarted, false)).isFalse();
-        assertThat(EtcdRules.isListed(spec, elsewhere, true)).isFalse();
     }
 
     @Test

@@ -90,11 +90,14 @@ class NodeProbesApiIT {
     @Test
     void aNodeIsAddedToEtcdOnceAndDoesNotVoteBeforeItHasCaughtUp() throws IOException {
         String url = "http://127.0.0.1:1";
-        assertThat(etcd.state()).isEqualTo(EtcdState.LEADER);
+        assertThat(etcd.status().state()).isEqualTo(EtcdState.LEADER);
+        assertThat(etcd.status().memberId()).contains(etcd.members().get(0).id());
 
-        assertThat(etcd.add("b", url).split(",")).hasSize(2).contains("b=" + url);
+        Etcd.Admission admission = etcd.add("b", url);
+        assertThat(admission.initialCluster().split(",")).hasSize(2).contains("b=" + url);
         Etcd.Member added = etcd.member(url).orElseThrow();
-        etcd.add("b", url);
+        assertThat(admission.memberId()).isEqualTo(added.id());
+        assertThat(etcd.add("b", url)).isEqualTo(admission);
         assertThat(added.learner()).isTrue();
         // With assertions enabled, Java 17 rejects the HTTP trailers of etcd's errors, so the message is not checked.
         assertThatIOException().isThrownBy(() -> etcd.promote(url));

@@ -77,7 +77,7 @@ final class OtherNodes implements ProtocolHandler, AutoCloseable {
             var operation = request.operation(ControlPlaneClient.Operation.class);
             requests.add(operation + " " + request.argument(Long.class));
             return switch (operation) {
-                case ADD_MEMBER -> "admitted-members";
+                case ADD_MEMBER -> new Etcd.Admission("admitted", "admitted-members");
                 case MEMBERS -> members;
                 default -> true;
             };
