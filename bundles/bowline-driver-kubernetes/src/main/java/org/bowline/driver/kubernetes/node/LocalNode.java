@@ -17,7 +17,6 @@ import org.bowline.base.supervisor.ProcessSupervisor;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Etcd;
-import org.bowline.driver.kubernetes.client.NodeHttpClient;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -64,9 +63,7 @@ public final class LocalNode {
     private final ApiConnection connection;
     private final StorageFence fence;
     private final Daemons daemons;
-    private volatile @Nullable NodeHttpClient http;
-    private String httpName = ""; // the node's name when that client was created
-    private volatile @Nullable Etcd etcd;
+    private final NodeClients clients;
     private EtcdState etcdState = EtcdState.UNKNOWN;
     private NodeReadiness readiness = NodeReadiness.UNKNOWN;
     private Bundles.@Nullable Programs programs;
@@ -92,6 +89,7 @@ public final class LocalNode {
         etcdUpgrade = new EtcdUpgrade(snapshots, SNAPSHOT_WAIT);
         runtime = new ContainerRuntime(paths);
         daemons = new Daemons(paths);
+        clients = new NodeClients(paths);
     }
 
     /**
@@ -135,10 +133,10 @@ public final class LocalNode {
         Map<String, Object> values = files.values();
         boolean containerd = daemons.get("containerd").run(current, values, files.containerd(), runtime::problem);
         credentials.update(spec);
-        NodeHttpClient client = connect(spec);
+        clients.connect(spec);
         Optional<String> noApi = spec.isControlPlane()
                 ? runControlPlane(spec, recovery, current, values)
-                : client.probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
+                : clients.http().probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
         if (noApi.isEmpty()) {
             restartAfterRestore(spec, recovery);
         }
@@ -160,7 +158,7 @@ public final class LocalNode {
         }
         if (noApi.isEmpty() && daemons.get("kubelet").state() == ComponentState.RUNNING) {
             readiness = NodeReadiness.read(
-                    client, spec.self().name(), current.manifest().version(), Instant.now());
+                    clients.http(), spec.self().name(), current.manifest().version(), Instant.now());
         }
         Optional<String> problem = noApi.or(() -> daemons.firstProblem(Daemons.ALL))
                 .or(readiness::problem)
@@ -183,7 +181,7 @@ public final class LocalNode {
             current = bundles.unpack(content, spec.self().role());
             ProcessSupervisor old = daemons.get("etcd").supervisor();
             if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
-                connect(spec);
+                clients.connect(spec);
                 EtcdState state = etcd().status().state();
                 boolean costsQuorum =
                         UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"));
@@ -194,26 +192,6 @@ public final class LocalNode {
         }
         etcdUpgrade.reset();
         return current;
-    }
-
-    private NodeHttpClient connect(NodeSpec spec) throws IOException {
-        if (http != null
-                && !spec.isControlPlane()
-                && !httpName.equals(spec.self().name())) {
-            http.close(); // a worker's certificate names its node
-            http = null;
-        }
-        if (http == null) {
-            httpName = spec.self().name();
-            if (spec.isControlPlane()) {
-                etcd = new Etcd(new NodeHttpClient(Etcd.URL, NodePaths.CONFIG, "etcd-ca.crt", "etcd.crt"));
-                Files.deleteIfExists(paths.root().resolve("admin.conf"));
-                Files.createSymbolicLink(paths.root().resolve("admin.conf"), NodePaths.ADMIN_KUBECONFIG);
-            }
-            http = new NodeHttpClient(
-                    spec.localApi(), NodePaths.CONFIG, "ca.crt", spec.isControlPlane() ? "admin.crt" : "kubelet.crt");
-        }
-        return Objects.requireNonNull(http);
     }
 
     private Optional<String> runControlPlane(
@@ -267,7 +245,7 @@ public final class LocalNode {
 
     private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)
             throws IOException {
-        Daemon.Probe probe = () -> Objects.requireNonNull(http).probe(health);
+        Daemon.Probe probe = () -> clients.http().probe(health);
         if (allowed) {
             return daemons.get(name).run(Objects.requireNonNull(programs), values, configuration, probe);
         }
@@ -345,8 +323,7 @@ public final class LocalNode {
         snapshots.close();
         etcdUpgrade.reset();
         connection.close();
-        Optional.ofNullable(http).ifPresent(NodeHttpClient::close);
-        Optional.ofNullable(etcd).map(Etcd::client).ifPresent(NodeHttpClient::close);
+        clients.close();
         daemons.detach();
     }
 
@@ -373,7 +350,7 @@ public final class LocalNode {
     }
 
     public Etcd etcd() throws NotReadyException {
-        return Optional.ofNullable(etcd).orElseThrow(() -> new NotReadyException("etcd has not started"));
+        return clients.etcd();
     }
 
     public ClusterKeys keys() throws IOException {

@@ -1,0 +1,56 @@
+package org.bowline.driver.kubernetes.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Objects;
+import java.util.Optional;
+import org.bowline.driver.kubernetes.client.Etcd;
+import org.bowline.driver.kubernetes.client.NodeHttpClient;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+import org.jspecify.annotations.Nullable;
+
+/** The clients with which a node reaches its daemons. Confined to the reconcile thread, except for {@link #etcd}. */
+final class NodeClients {
+    private final NodePaths paths;
+    private @Nullable NodeHttpClient http;
+    private String nodeName = ""; // a worker's certificate names its node
+    private volatile @Nullable Etcd etcd;
+
+    NodeClients(NodePaths paths) {
+        this.paths = paths;
+    }
+
+    /** Creates the clients, and replaces one whose certificate is outdated. The certificates must have been issued. */
+    void connect(NodeSpec spec) throws IOException {
+        if (spec.isControlPlane() && etcd == null) {
+            Files.deleteIfExists(paths.root().resolve("admin.conf"));
+            Files.createSymbolicLink(paths.root().resolve("admin.conf"), NodePaths.ADMIN_KUBECONFIG);
+            etcd = new Etcd(new NodeHttpClient(Etcd.URL, NodePaths.CONFIG, "etcd-ca.crt", "etcd.crt"));
+        }
+        if (!nodeName.equals(spec.self().name())) {
+            NodeHttpClient previous = http;
+            String certificate = spec.isControlPlane() ? "admin.crt" : "kubelet.crt";
+            http = new NodeHttpClient(spec.localApi(), NodePaths.CONFIG, "ca.crt", certificate);
+            nodeName = spec.self().name();
+            if (previous != null) {
+                previous.close();
+            }
+        }
+    }
+
+    /** Returns the client for the API server and for health checks. Requires {@link #connect}. */
+    NodeHttpClient http() {
+        return Objects.requireNonNull(http);
+    }
+
+    Etcd etcd() throws NotReadyException {
+        return Optional.ofNullable(etcd).orElseThrow(() -> new NotReadyException("etcd has not started"));
+    }
+
+    void close() {
+        Optional.ofNullable(http).ifPresent(NodeHttpClient::close);
+        Optional.ofNullable(etcd).map(Etcd::client).ifPresent(NodeHttpClient::close);
+    }
+}
