@@ -64,6 +64,7 @@ public final class LocalNode {
     private final StorageFence fence;
     private final Daemons daemons;
     private final NodeClients clients;
+    private final Registration registration = new Registration(System::nanoTime);
     private EtcdState etcdState = EtcdState.UNKNOWN;
     private NodeReadiness readiness = NodeReadiness.UNKNOWN;
     private Bundles.@Nullable Programs programs;
@@ -160,6 +161,7 @@ public final class LocalNode {
             readiness = NodeReadiness.read(
                     clients.http(), spec.self().name(), current.manifest().version(), Instant.now());
         }
+        registerAgainIfDeleted(spec);
         Optional<String> problem = noApi.or(() -> daemons.firstProblem(Daemons.ALL))
                 .or(readiness::problem)
                 .or(() -> NodeReadiness.checkDns(spec));
@@ -167,6 +169,15 @@ public final class LocalNode {
             FileTree.keepOnly(current.directory());
         }
         return problem;
+    }
+
+    private void registerAgainIfDeleted(NodeSpec spec) throws IOException {
+        registration.observe(readiness, spec.isLeaving(spec.self()));
+        if (registration.isOverdue()) {
+            LOG.warn("The Node object of this host is missing; restarting the kubelet so that it registers again");
+            daemons.get("kubelet").stop();
+            registration.restartTimeout();
+        }
     }
 
     private Optional<Recovery> dueRecovery(NodeSpec spec, RecoveryState recovery) {
@@ -228,7 +239,6 @@ public final class LocalNode {
         member.checkRemoval(spec, daemons.get("etcd").state() == ComponentState.FAILED);
         if (member.isRemoved()) {
             connection.close();
-            daemons.get("kubelet").stop(); // it registers its deleted Node object again only when it starts
             daemons.stop(Daemons.CONTROL_PLANE);
             member.rejoin(spec);
         }

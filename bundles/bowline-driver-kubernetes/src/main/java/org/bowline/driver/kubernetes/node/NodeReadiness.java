@@ -27,6 +27,8 @@ record NodeReadiness(boolean leaseRenewed, Optional<String> problem) {
     private static final int DNS_TIMEOUT = 2000; // ms
 
     static final NodeReadiness UNKNOWN = new NodeReadiness(false, Optional.of(NOT_REPORTED));
+    static final NodeReadiness UNREGISTERED =
+            new NodeReadiness(false, Optional.of("The kubelet has not registered the node with the API server"));
 
     // Workers do not load the Kubernetes client, so these records declare the few fields that are needed.
     private record Node(Status status) {}
@@ -57,12 +59,13 @@ record NodeReadiness(boolean leaseRenewed, Optional<String> problem) {
             return new NodeReadiness(
                     false, Optional.of("The node cannot be read from the API server: " + e.getMessage()));
         }
+        if (node.isEmpty()) {
+            return UNREGISTERED;
+        }
         boolean renewed = lease.map(found -> found.spec().renewTime())
                 .filter(time -> Duration.between(time, now).abs().compareTo(LEASE_DURATION) < 0)
                 .isPresent();
-        return node.isPresent() && renewed
-                ? new NodeReadiness(true, problemOf(node.get().status(), version))
-                : UNKNOWN;
+        return renewed ? new NodeReadiness(true, problemOf(node.get().status(), version)) : UNKNOWN;
     }
 
     private static Optional<String> problemOf(Status status, String version) {

@@ -77,7 +77,7 @@ class NodeProbesApiIT {
         assertThat(readiness(FIRST, "1.34.3", -40)).isEqualTo(NodeReadiness.UNKNOWN);
         assertThat(readiness(FIRST, "1.35.0", 0).problem()).isPresent();
         assertThat(readiness(SECOND, "1.34.3", 0).problem().orElseThrow()).contains("not Ready");
-        assertThat(readiness(WORKER, "1.34.3", 0)).isEqualTo(NodeReadiness.UNKNOWN);
+        assertThat(readiness(WORKER, "1.34.3", 0)).isEqualTo(NodeReadiness.UNREGISTERED);
     }
 
     @Test
