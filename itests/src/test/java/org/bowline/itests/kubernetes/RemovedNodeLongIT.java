@@ -49,6 +49,7 @@ class RemovedNodeLongIT extends KubernetesScenario {
         String id = SiteOperator.id(edge(2));
         hosts.isolate(edge(2)); // its kubelet keeps running
         remove(id, "second");
+        addMemberWithoutANode();
         hosts.powerOffExcept(List.of(edge(2)));
         hosts.reconnectAll();
         takeOver(edge(2));
@@ -69,6 +70,15 @@ class RemovedNodeLongIT extends KubernetesScenario {
                 assertThat(operator.rest().get("/cluster").at("/cluster/nodes")).hasSize(SiteOperator.NODES - 1));
         eventually(() -> operator.shell(operator.leader(), "kubectl get --raw /readyz"));
         operator.shell(operator.leader(), "kubectl create configmap " + configMap);
+    }
+
+    /** A takeover leaves such a member behind if it forgets that a node was added. etcd allows only one learner. */
+    private void addMemberWithoutANode() throws IOException {
+        Agent host = operator.leader();
+        eventually(() -> site.on(host, """
+                cd /run/bowline-kubernetes/config
+                %s/data/kubernetes/bin/etcdctl --endpoints=https://127.0.0.1:2379 --cacert=etcd-ca.crt --cert=etcd.crt \\
+                    --key=node.key member add forgotten --learner --peer-urls=https://192.0.2.1:2380""".formatted(host.base())));
     }
 
     private void takeOver(Agent host) throws IOException {

@@ -55,7 +55,11 @@ public final class ControlPlaneServer implements ProtocolHandler {
                 }
                 yield self.node().keys().issue(peer, signing.publicKey());
             }
-            case ADD_MEMBER -> etcd(self, request).add(peer.name(), spec.etcdPeerUrl(peer));
+            case ADD_MEMBER -> {
+                Etcd etcd = etcd(self, request);
+                etcd.retain(spec.etcdPeerUrls());
+                yield etcd.add(peer.name(), spec.etcdPeerUrl(peer));
+            }
             case MEMBERS -> etcd(self, request).members();
             case PROMOTE_MEMBER -> {
                 etcd(self, request).promote(spec.etcdPeerUrl(peer));

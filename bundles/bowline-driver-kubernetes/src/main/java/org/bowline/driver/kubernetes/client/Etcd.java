@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.StoredObjects;
@@ -140,6 +141,19 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
         }
     }
 
+    /**
+     * Removes the members that belong to no node, because a takeover has forgotten that their nodes were added. They
+     * have stopped, and would block other changes of the members. A member that is removed because the caller has not
+     * heard of its node yet joins again automatically.
+     */
+    public void retain(Set<String> peerUrls) throws IOException {
+        for (Member member : members()) {
+            if (!peerUrls.contains(member.peerUrl())) {
+                changeMembers("remove", Map.of("ID", member.id()));
+            }
+        }
+    }
+
     @Override
     public List<String> keys(String directory) throws IOException {
         String end = directory.substring(0, directory.length() - 1) + "0"; // the character after the slash
@@ -187,6 +201,14 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
     }
 
     private void changeMembers(String action, Map<String, Object> request) throws IOException {
-        client.post("/v3/cluster/member/" + action, request, MemberList.class, NodeHttpClient.TIMEOUT);
+        try {
+            client.post("/v3/cluster/member/" + action, request, MemberList.class, NodeHttpClient.TIMEOUT);
+        } catch (IOException e) {
+            if (String.valueOf(e.getMessage()).contains("unhealthy cluster")) { // see strict-reconfig-check
+                throw new IOException(
+                        "another etcd member is down or has just started; bring its node back or remove it", e);
+            }
+            throw e;
+        }
     }
 }
