@@ -114,13 +114,21 @@ final class Daemon {
                 ""));
         if (process.state() != RoleState.State.RUNNING) {
             state = process.state() == RoleState.State.FAILED ? ComponentState.FAILED : ComponentState.STARTING;
-            problem = process.reason();
+            problem = causeOfExit().orElse(process.reason());
             since = System.nanoTime();
         } else if (!check(probe) && !name.equals("etcd") && System.nanoTime() - since > HUNG.toNanos()) {
             LOG.warn("{}; restarting it", problem); // restarting etcd would not give it a quorum
             stop();
         }
         return state == ComponentState.RUNNING;
+    }
+
+    private Optional<String> causeOfExit() throws IOException {
+        if (state != ComponentState.FAILED || !name.equals("etcd")) {
+            return Optional.empty();
+        }
+        return EtcdLog.causeOfExit(supervisor.logs(EtcdLog.LINES, "", "").lines())
+                .map(cause -> "etcd exited: " + cause);
     }
 
     /** Leaves the daemon as it is, because something that it needs is not ready. */
