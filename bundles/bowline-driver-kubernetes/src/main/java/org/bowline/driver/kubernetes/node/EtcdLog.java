@@ -10,7 +10,8 @@ final class EtcdLog {
     /** The number of lines that cover the shutdown of a member with six peers. */
     static final int LINES = 200;
 
-    private static final String FIRST_ENTRY = "\"msg\":\"Running: \"";
+    /** Both etcd 3.4 and 3.5 log this when they start. */
+    private static final String START = "\"msg\":\"loaded server configuration";
 
     /** Not parsed as JSON, because an entry with a stack trace is truncated. */
     private static final Pattern ENTRY = Pattern.compile(
@@ -23,7 +24,7 @@ final class EtcdLog {
         Optional<String> cause = Optional.empty();
         for (String line : lines) {
             Matcher entry = ENTRY.matcher(line);
-            if (line.contains(FIRST_ENTRY)) {
+            if (line.contains(START)) {
                 cause = Optional.empty();
             } else if (entry.lookingAt() && isFatal(entry)) {
                 String error = entry.group("error");

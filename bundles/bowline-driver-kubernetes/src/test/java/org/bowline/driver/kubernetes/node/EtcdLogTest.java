@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class EtcdLogTest {
     private static final String START = """
-            {"level":"info","caller":"etcdmain/etcd.go:73","msg":"Running: ","args":["etcd"]}
+            {"level":"info","caller":"etcdmain/config.go:312","msg":"loaded server configuration, other configuration"}
             """;
     private static final String REMOVED = """
             {"level":"warn","msg":"server error","error":"the member has been permanently removed from the cluster"}
