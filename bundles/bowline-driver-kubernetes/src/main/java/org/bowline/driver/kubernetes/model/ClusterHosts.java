@@ -33,25 +33,20 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
     }
 
     /**
-     * Returns whether etcd has no quorum because too few members are left, and not because of an election or because
-     * the nodes have not started etcd yet.
+     * Returns whether etcd has no quorum because too few members are left, and not because of an election or because no
+     * node has started etcd yet. A recovery stops all members but its seed, so none may be left if the seed is lost or
+     * cannot restore its data.
      */
     public boolean quorumLost() {
         long alive = liveEtcdMembers();
+        int size = spec.controlPlane().size();
         List<NodeReports.Report> members = reachableMembers();
-        boolean hasStarted =
-                alive > 0 || (!members.isEmpty() && members.stream().allMatch(this::cannotVote));
-        return hasStarted && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
-    }
-
-    /**
-     * Returns whether a member without a process was stopped by a recovery, or has exited. Either may have the last
-     * copy of the data. If the only member exits, the cause is on its host, and is reported there.
-     */
-    private boolean cannotVote(NodeReports.Report member) {
-        boolean exited = member.components().get("etcd") == ComponentState.FAILED;
-        return member.etcd() == EtcdState.NO_QUORUM
-                || (exited && spec.controlPlane().size() > 1);
+        boolean stopped = !members.isEmpty() && members.stream().allMatch(one -> one.etcd() == EtcdState.NO_QUORUM);
+        // If the only member exits, the cause is on its host, and the status must start with that.
+        boolean exited =
+                size > 1 && members.stream().anyMatch(one -> one.components().get("etcd") == ComponentState.FAILED);
+        boolean hasStarted = alive > 0 || exited || stopped;
+        return hasStarted && 2 * alive <= size && !hasQuorum();
     }
 
     private List<NodeReports.Report> reachableMembers() {

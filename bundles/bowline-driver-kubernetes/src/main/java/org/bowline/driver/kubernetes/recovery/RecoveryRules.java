@@ -62,6 +62,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                                     + " has not applied are lost, including all from the time that it was offline or removed from the cluster")
                     .warning("Volumes on lost hosts stay unavailable until the host returns or you use volume:restore")
                     .warning("Afterwards, replace or remove the nodes that are lost for good");
+            warnOfNewerData(plan, seed.hosts());
         } else {
             plan.change("", "etcd returns to the snapshot " + job.snapshot())
                     .change("", "All containers are restarted")
@@ -98,6 +99,16 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             refusal(job.snapshot(), seed, name).ifPresent(plan::refuse);
         }
         return plan.build();
+    }
+
+    private static void warnOfNewerData(Plan.Builder plan, ClusterHosts hosts) {
+        for (Peer node : hosts.spec().controlPlane()) {
+            if (!node.equals(hosts.spec().self()) && hosts.reports().isReachable(node)) {
+                plan.warning(
+                        hosts.hostName(node)
+                                + " is reachable too, and may have newer data. Check in kubernetes:status whether its etcd can be repaired instead");
+            }
+        }
     }
 
     private static void describeData(

@@ -193,13 +193,15 @@ class StatusRulesTest {
     }
 
     @Test
-    void theQuorumIsLostIfAllReachableMembersKeepExiting() throws IOException {
+    void theQuorumIsLostIfTheReachableMembersHaveExited() throws IOException {
         reportAllMembers(ComponentState.FAILED, EtcdState.UNKNOWN);
         cluster.powerOff(THIRD);
         assertThat(status().quorumLost()).isTrue();
 
-        cluster.reports(SECOND).withdraw();
-        assertThat(status().quorumLost()).as("while an agent starts").isFalse();
+        cluster.reports(SECOND)
+                .publish(new NodeReports.Report(
+                        Map.of("etcd", ComponentState.WAITING), EtcdState.UNKNOWN, false, "waiting for admission"));
+        assertThat(status().quorumLost()).as("beside a node that cannot join").isTrue();
 
         cluster.powerOff(SECOND);
         assertThat(status().quorumLost()).as("on the last node").isTrue();
