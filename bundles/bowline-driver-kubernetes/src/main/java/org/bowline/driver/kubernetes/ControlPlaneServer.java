@@ -9,6 +9,7 @@ import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.client.Etcd;
+import org.bowline.driver.kubernetes.controller.NodeRemoval;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
 import org.osgi.service.component.annotations.Activate;
@@ -57,7 +58,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
             }
             case ADD_MEMBER -> {
                 Etcd etcd = etcd(self, request);
-                etcd.retain(spec.etcdPeerUrls());
+                NodeRemoval.removeForgottenMembers(etcd, self.hosts());
                 yield etcd.add(peer.name(), spec.etcdPeerUrl(peer));
             }
             case MEMBERS -> etcd(self, request).members();

@@ -319,7 +319,7 @@ public final class KubernetesDriver implements RoleDriver {
         if (!self.network().lost().contains(leaving)) {
             removal.drain(leaving, connection.client());
         }
-        self.node().etcd().retain(self.spec().etcdPeerUrls());
+        NodeRemoval.removeForgottenMembers(self.node().etcd(), self.hosts());
         self.node().etcd().remove(self.spec().etcdPeerUrl(leaving));
         removal.unregister(leaving, connection.client());
     }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.StoredObjects;
@@ -138,19 +137,6 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
         Optional<Member> member = member(peerUrl);
         if (member.isPresent()) {
             changeMembers("remove", Map.of("ID", member.get().id()));
-        }
-    }
-
-    /**
-     * Removes the members that belong to no node, because a takeover has forgotten that their nodes were added. They
-     * have stopped, and would block other changes of the members. A member that is removed because the caller has not
-     * heard of its node yet joins again automatically.
-     */
-    public void retain(Set<String> peerUrls) throws IOException {
-        for (Member member : members()) {
-            if (!peerUrls.contains(member.peerUrl())) {
-                changeMembers("remove", Map.of("ID", member.id()));
-            }
         }
     }
 

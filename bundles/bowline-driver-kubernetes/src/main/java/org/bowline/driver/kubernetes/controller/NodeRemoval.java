@@ -2,18 +2,24 @@ package org.bowline.driver.kubernetes.controller;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Empties a node before it is removed from the cluster. Thread-safe. */
+/** Removes a node from Kubernetes, and what is left of forgotten nodes from etcd. Thread-safe. */
 public final class NodeRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRemoval.class);
 
@@ -37,6 +43,41 @@ public final class NodeRemoval {
         boolean working = report.runs("kubelet")
                 && (leaving.role() == NodeRole.WORKER || report.etcd().hasQuorum());
         return replacementIsJoining && working;
+    }
+
+    /**
+     * Returns the etcd members that belong to no node, because a takeover has forgotten that their nodes were added.
+     * The list is empty if this host may be the one that is out of date: if it cannot change the group's state, or if
+     * the nodes that it knows do not form a quorum alone. So removing these members never costs the quorum.
+     */
+    static List<Etcd.Member> forgottenMembers(List<Etcd.Member> members, ClusterHosts hosts, Instant now) {
+        NodeSpec spec = hosts.spec();
+        Map<String, Peer> nodes = spec.nodes().stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
+                .collect(Collectors.toMap(spec::etcdPeerUrl, node -> node));
+        List<Etcd.Member> voters =
+                members.stream().filter(member -> !member.learner()).toList();
+        long working = voters.stream()
+                .flatMap(member -> Stream.ofNullable(nodes.get(member.peerUrl())))
+                .filter(node -> hosts.reports().of(node).etcd().hasQuorum())
+                .count();
+        if (2 * working <= voters.size() || hosts.group().cannotChange(now).isPresent()) {
+            return List.of();
+        }
+        return members.stream()
+                .filter(member -> !nodes.containsKey(member.peerUrl()))
+                .toList();
+    }
+
+    /**
+     * Removes the {@linkplain #forgottenMembers forgotten members}, which would block other changes of etcd's members.
+     * If this host has only just missed the addition of a node, that node joins again automatically. Blocks on etcd.
+     */
+    public static void removeForgottenMembers(Etcd etcd, ClusterHosts hosts) throws IOException {
+        for (Etcd.Member member : forgottenMembers(etcd.members(), hosts, Instant.now())) {
+            LOG.warn("Removing the etcd member at {}, which belongs to no node", member.peerUrl());
+            etcd.remove(member.peerUrl());
+        }
     }
 
     /**

@@ -92,12 +92,4 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
     public String etcdPeerUrl(Peer node) {
         return "https://" + config.gateway(node) + ":2380";
     }
-
-    /** Returns the peer URLs of all control-plane nodes, including those that are joining or leaving. */
-    public Set<String> etcdPeerUrls() {
-        return nodes().stream()
-                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
-                .map(this::etcdPeerUrl)
-                .collect(Collectors.toUnmodifiableSet());
-    }
 }

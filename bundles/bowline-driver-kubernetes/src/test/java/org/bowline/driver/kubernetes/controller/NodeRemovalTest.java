@@ -7,10 +7,15 @@ import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.junit.jupiter.api.Test;
@@ -39,6 +44,34 @@ class NodeRemovalTest {
 
         cluster.powerOff(THIRD);
         assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING)).isFalse();
+    }
+
+    /** etcd has a member for each of the three control-plane nodes, but the group has forgotten the third node. */
+    private List<String> forgottenMembers() throws IOException {
+        cluster.nodes.remove(THIRD);
+        List<Etcd.Member> members = new ArrayList<>();
+        for (Peer node : List.of(FIRST, SECOND, THIRD)) {
+            members.add(new Etcd.Member(
+                    node.name(), node.name(), cluster.spec(FIRST).etcdPeerUrl(node), false));
+        }
+        return NodeRemoval.forgottenMembers(members, cluster.seenFrom(FIRST), Instant.EPOCH).stream()
+                .map(Etcd.Member::name)
+                .toList();
+    }
+
+    @Test
+    void aMemberWithoutANodeIsRemovedOnlyIfTheQuorumDoesNotNeedIt() throws IOException {
+        assertThat(forgottenMembers()).containsExactly(THIRD.name());
+
+        cluster.powerOff(SECOND);
+        assertThat(forgottenMembers()).isEmpty();
+    }
+
+    @Test
+    void aHostThatHasLostItsGroupRemovesNoMember() throws IOException {
+        cluster.group.loseLeader(Optional.of(Duration.ofMinutes(1)));
+
+        assertThat(forgottenMembers()).isEmpty();
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
-import java.util.Set;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.NodeHttpClient;
@@ -107,18 +106,5 @@ class NodeProbesApiIT {
         etcd.remove(url);
         etcd.remove(url);
         assertThat(etcd.members()).hasSize(1);
-    }
-
-    @Test
-    void aMemberThatBelongsToNoNodeIsRemoved() throws IOException {
-        Etcd.Member own = etcd.members().get(0);
-        String url = "http://127.0.0.1:2";
-        etcd.add("forgotten", url);
-
-        etcd.retain(Set.of(own.peerUrl(), url));
-        assertThat(etcd.members()).hasSize(2);
-
-        etcd.retain(Set.of(own.peerUrl()));
-        assertThat(etcd.members()).containsExactly(own);
     }
 }
