@@ -234,18 +234,25 @@ final class EtcdMember {
      */
     void checkRemoval(NodeSpec spec, boolean failed) {
         // Without its data, a node that may still bootstrap would create a second etcd.
-        boolean mayRejoin = hasData() && state.id() != null && !spec.bootstraps() && !spec.isLeaving(spec.self());
+        boolean mayRejoin = hasData() && !spec.bootstraps() && !spec.isLeaving(spec.self());
         boolean due = removed || (failed && removalChecks.isDue());
         removed = false;
         if (mayRejoin && due) {
             try {
                 Etcd.Member[] members = controlPlane.call(spec, Operation.MEMBERS, state.epoch(), Etcd.Member[].class);
-                removed = Stream.of(members).noneMatch(member -> member.id().equals(state.id()));
+                removed = Stream.of(members).noneMatch(member -> mayBeThisMember(spec, member));
             } catch (NotReadyException e) {
                 LOG.debug("Cannot check whether this node is still a member of etcd", e);
             }
             removalChecks.pauseFor(JOIN_RETRY);
         }
+    }
+
+    /** The peer URL is only a fallback, because a successor can have the same one. */
+    private boolean mayBeThisMember(NodeSpec spec, Etcd.Member member) {
+        return state.id() == null
+                ? member.peerUrl().equals(spec.etcdPeerUrl(spec.self()))
+                : member.id().equals(state.id());
     }
 
     /** Returns the result of the last {@link #checkRemoval}. */

@@ -347,10 +347,9 @@ class EtcdMemberTest {
 
     @Test
     void aMemberCountsAsRemovedOnlyIfItHasFailedAndAnotherNodeConfirmsIt() throws IOException {
-        assertThat(isRemoved(member(), spec, true))
-                .as("before it has responded")
-                .isFalse();
+        assertThat(isRemoved(member(), spec, true)).as("without a known id").isTrue();
         others.members = List.of(new Etcd.Member("own", FIRST.name(), spec.etcdPeerUrl(FIRST), false));
+        assertThat(isRemoved(member(), spec, true)).as("without a known id").isFalse();
         EtcdMember member = member();
         member.recordId("own");
         assertThat(isRemoved(member, spec, true)).isFalse();
