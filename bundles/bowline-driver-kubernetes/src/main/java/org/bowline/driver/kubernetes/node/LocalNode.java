@@ -176,7 +176,7 @@ public final class LocalNode {
         if (registration.isOverdue()) {
             LOG.warn("The Node object of this host is missing; restarting the kubelet so that it registers again");
             daemons.get("kubelet").stop();
-            registration.restartTimeout();
+            registration.recordRestart();
         }
     }
 

@@ -12,27 +12,34 @@ final class Registration {
     /** A kubelet that has just started usually needs a few seconds, and retries at least every 7 s. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final Backoff timeout;
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(10);
+
+    private final Backoff restarts;
 
     /** @param nanos a monotonic clock */
     Registration(LongSupplier nanos) {
-        timeout = new Backoff(nanos, TIMEOUT, TIMEOUT);
-        restartTimeout();
+        restarts = new Backoff(nanos, TIMEOUT, MAX_TIMEOUT);
+        restarts.pauseFor(TIMEOUT);
     }
 
     /** @param leaving whether the node is being removed, which deletes its object */
     void observe(NodeReadiness readiness, boolean leaving) {
+        if (readiness.leaseRenewed()) {
+            restarts.reset();
+        }
         if (leaving || !readiness.equals(NodeReadiness.UNREGISTERED)) {
-            restartTimeout();
+            restarts.pauseFor(restarts.nextDelay());
         }
     }
 
     /** Returns whether the object has been missing for so long that the kubelet needs a restart. */
     boolean isOverdue() {
-        return timeout.isDue();
+        return restarts.isDue();
     }
 
-    void restartTimeout() {
-        timeout.pauseFor(TIMEOUT);
+    /** Doubles the timeout, because a restart does not help if the API server refuses the object. */
+    void recordRestart() {
+        restarts.recordFailure();
+        restarts.pauseFor(restarts.nextDelay());
     }
 }

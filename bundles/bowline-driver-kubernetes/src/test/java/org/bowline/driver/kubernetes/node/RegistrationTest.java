@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,20 @@ class RegistrationTest {
         observeForHalfTheTimeout(NodeReadiness.UNREGISTERED, false);
         assertThat(registration.isOverdue()).isFalse();
 
+        observeForHalfTheTimeout(NodeReadiness.UNREGISTERED, false);
+        assertThat(registration.isOverdue()).isTrue();
+    }
+
+    @Test
+    void theTimeoutDoublesUntilTheNodeHasRegistered() {
+        registration.recordRestart();
+        for (int i = 0; i < 3; i++) {
+            observeForHalfTheTimeout(NodeReadiness.UNREGISTERED, false);
+        }
+        assertThat(registration.isOverdue()).isFalse();
+
+        observeForHalfTheTimeout(new NodeReadiness(true, Optional.empty()), false);
+        observeForHalfTheTimeout(NodeReadiness.UNREGISTERED, false);
         observeForHalfTheTimeout(NodeReadiness.UNREGISTERED, false);
         assertThat(registration.isOverdue()).isTrue();
     }
