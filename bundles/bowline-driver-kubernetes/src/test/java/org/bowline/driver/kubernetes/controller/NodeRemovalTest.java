@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
@@ -69,6 +70,7 @@ class NodeRemovalTest {
 
     @Test
     void aHostThatHasLostItsGroupRemovesNoMember() throws IOException {
+        cluster.group.setDesiredVoters(Set.of(FIRST.host(), SECOND.host()));
         cluster.group.loseLeader(Optional.of(Duration.ofMinutes(1)));
 
         assertThat(forgottenMembers()).isEmpty();
