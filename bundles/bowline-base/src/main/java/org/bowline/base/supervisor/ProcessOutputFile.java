@@ -16,7 +16,7 @@ import java.util.List;
  * logging continues while the agent is down. The file is therefore rotated by copying and truncating it.
  */
 final class ProcessOutputFile {
-    private static final int WINDOW = 4096; // trailing bytes that are searched for the last line
+    private static final int WINDOW = 64 << 10; // trailing bytes that are searched for the cause of an exit
     private static final int MAX_LINE_LENGTH = 200; // characters
 
     private final Path file;
@@ -111,6 +111,11 @@ final class ProcessOutputFile {
      * @param secret the value to mask, including partial occurrences
      */
     String lastLine(long since, String secret) throws IOException {
+        return explainExit(since, secret, ExitCause.LAST_LINE);
+    }
+
+    /** Like {@link #lastLine}, but prefers the cause if one is found. */
+    String explainExit(long since, String secret, ExitCause cause) throws IOException {
         if (size() == 0) {
             return "";
         }
@@ -120,7 +125,7 @@ final class ProcessOutputFile {
             ByteBuffer bytes = ByteBuffer.allocate((int) (size - from));
             in.read(bytes, from);
             String text = new String(bytes.array(), StandardCharsets.UTF_8);
-            return lastLine(from == since ? text : withoutPartialLine(text, secret), secret);
+            return explain(from == since ? text : withoutPartialLine(text, secret), secret, cause);
         }
     }
 
@@ -130,13 +135,13 @@ final class ProcessOutputFile {
         return text.substring(line >= 0 ? line : Math.min(secret.length(), text.length()));
     }
 
-    private static String lastLine(String text, String secret) {
+    private static String explain(String text, String secret, ExitCause cause) {
         List<String> lines = (secret.isEmpty() ? text : text.replace(secret, "***"))
                 .lines()
                 .map(line -> line.replaceAll("\\p{Cntrl}+", " ").strip())
                 .filter(line -> !line.isEmpty())
                 .toList();
-        String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+        String last = cause.find(lines).orElse(lines.isEmpty() ? "" : lines.get(lines.size() - 1));
         return last.length() <= MAX_LINE_LENGTH ? last : last.substring(0, MAX_LINE_LENGTH) + "…";
     }
 }

@@ -35,6 +35,7 @@ final class ProcessReconciler {
     private final ProcessRecords records;
     private final SupervisionPolicy limits;
     private final ProcessLog log;
+    private final ExitCause exitCause;
     private final Backoff restarts;
     private final UpgradeSnapshot snapshot;
     private volatile Optional<RunningProcess> running;
@@ -46,10 +47,12 @@ final class ProcessReconciler {
     private volatile ProcessStatus status = ProcessStatus.NOTHING;
 
     /** Adopts the process that a previous agent left running, without restarting it. */
-    ProcessReconciler(ProcessRecords records, ProcessLog log, SupervisionPolicy limits) throws IOException {
+    ProcessReconciler(ProcessRecords records, ProcessLog log, SupervisionPolicy limits, ExitCause exitCause)
+            throws IOException {
         this.records = records;
         this.limits = limits;
         this.log = log;
+        this.exitCause = exitCause;
         this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.maxPause());
         this.snapshot = new UpgradeSnapshot(records, limits);
         running = adopt();
@@ -154,7 +157,8 @@ final class ProcessReconciler {
         } else if (process.isStopping() || desired.filter(process::matches).isEmpty()) {
             end(process);
         } else if (!process.process().alive()) {
-            String last = log.output().lastLine(process.logged(), desired.get().secret());
+            String last =
+                    log.output().explainExit(process.logged(), desired.get().secret(), exitCause);
             int code = process.process().exitCode().orElse(-1);
             failed(
                     (code < 0 ? "exited" : OneShotCommand.describeExit(code)) + (last.isEmpty() ? "" : ": " + last),

@@ -43,10 +43,15 @@ public final class ProcessSupervisor {
      * @param folder a dedicated directory for {@code log}, {@code process.json} and {@code commands}
      */
     public ProcessSupervisor(Path folder, SupervisionPolicy limits) throws IOException {
+        this(folder, limits, ExitCause.LAST_LINE);
+    }
+
+    /** Creates a supervisor for a program whose last line does not explain why it has exited. */
+    public ProcessSupervisor(Path folder, SupervisionPolicy limits, ExitCause exitCause) throws IOException {
         records = new ProcessRecords(folder);
         records.endCommands();
         log = new ProcessLog(new ProcessOutputFile(folder.resolve("log")), limits);
-        reconciler = new ProcessReconciler(records, log, limits);
+        reconciler = new ProcessReconciler(records, log, limits, exitCause);
     }
 
     /**

@@ -22,4 +22,16 @@ class ProcessOutputFileTest {
 
         assertThat(output.size()).isZero();
     }
+
+    @Test
+    void theCauseOfAnExitIsSearchedOnlyInTheOutputOfTheLastProcess() throws IOException {
+        String earlier = "fatal: disk full\n";
+        String shutdown = "closing a connection\n".repeat(500) + "bye\n";
+        ProcessOutputFile output = new ProcessOutputFile(Files.writeString(folder.resolve("log"), earlier + shutdown));
+        ExitCause fatal =
+                lines -> lines.stream().filter(line -> line.startsWith("fatal")).findFirst();
+
+        assertThat(output.explainExit(0, "disk", fatal)).isEqualTo("fatal: *** full");
+        assertThat(output.explainExit(earlier.length(), "", fatal)).isEqualTo("bye");
+    }
 }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.supervisor.ExitCause;
 import org.bowline.base.supervisor.PreparedCommand;
 import org.bowline.base.supervisor.ProcessSpec;
 import org.bowline.base.supervisor.ProcessSupervisor;
@@ -69,7 +70,8 @@ final class Daemon {
     Daemon(NodePaths paths, String name) throws IOException {
         this.name = name;
         folder = paths.node().resolve("daemons").resolve(name);
-        supervisor = new ProcessSupervisor(folder, POLICY);
+        supervisor =
+                new ProcessSupervisor(folder, POLICY, name.equals("etcd") ? EtcdLog::causeOfExit : ExitCause.LAST_LINE);
     }
 
     /**
@@ -114,21 +116,13 @@ final class Daemon {
                 ""));
         if (process.state() != RoleState.State.RUNNING) {
             state = process.state() == RoleState.State.FAILED ? ComponentState.FAILED : ComponentState.STARTING;
-            problem = causeOfExit().orElse(process.reason());
+            problem = process.reason();
             since = System.nanoTime();
         } else if (!check(probe) && !name.equals("etcd") && System.nanoTime() - since > HUNG.toNanos()) {
             LOG.warn("{}; restarting it", problem); // restarting etcd would not give it a quorum
             stop();
         }
         return state == ComponentState.RUNNING;
-    }
-
-    private Optional<String> causeOfExit() throws IOException {
-        if (state != ComponentState.FAILED || !name.equals("etcd")) {
-            return Optional.empty();
-        }
-        return EtcdLog.causeOfExit(supervisor.logs(EtcdLog.LINES, "", "").lines())
-                .map(cause -> "etcd exited: " + cause);
     }
 
     /** Leaves the daemon as it is, because something that it needs is not ready. */

@@ -34,7 +34,7 @@ class EtcdLogTest {
     }
 
     @Test
-    void theErrorOfAnEarlierProcessIsNotTheCause() {
-        assertThat(cause(START + REMOVED + START)).isEmpty();
+    void aKilledProcessHasNoCause() {
+        assertThat(cause(START)).isEmpty();
     }
 }
