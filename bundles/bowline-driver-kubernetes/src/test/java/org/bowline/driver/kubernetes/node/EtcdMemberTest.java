@@ -354,7 +354,7 @@ class EtcdMemberTest {
         member.recordId("own");
         assertThat(isRemoved(member, spec, true)).isFalse();
 
-        others.members = List.of();
+        others.members = List.of(new Etcd.Member("successor", FIRST.name(), spec.etcdPeerUrl(FIRST), false));
         assertThat(isRemoved(member, spec, true)).as("just after a check").isFalse();
         assertThat(isRemoved(member(), spec, false)).isFalse();
         NodeSpec bootstrapping = new NodeSpec(spec.assignment(), spec.config(), Set.of(), true);
