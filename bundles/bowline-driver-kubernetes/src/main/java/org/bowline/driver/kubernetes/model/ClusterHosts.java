@@ -39,14 +39,20 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
      */
     public boolean quorumLost() {
         long alive = liveEtcdMembers();
-        int size = spec.controlPlane().size();
         List<NodeReports.Report> members = reachableMembers();
         boolean stopped = !members.isEmpty() && members.stream().allMatch(one -> one.etcd() == EtcdState.NO_QUORUM);
-        // If the only member exits, the cause is on its host, and the status must start with that.
-        boolean exited =
-                size > 1 && members.stream().anyMatch(one -> one.components().get("etcd") == ComponentState.FAILED);
-        boolean hasStarted = alive > 0 || exited || stopped;
-        return hasStarted && 2 * alive <= size && !hasQuorum();
+        boolean hasStarted = alive > 0 || stopped || hasExited(members);
+        return hasStarted && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
+    }
+
+    /**
+     * Returns whether one of several members has exited. The etcd of a node that has not reported yet may be running.
+     * If the only member exits, the cause is on its host, and the status must start with that.
+     */
+    private boolean hasExited(List<NodeReports.Report> members) {
+        return spec.controlPlane().size() > 1
+                && !members.contains(NodeReports.Report.NONE)
+                && members.stream().anyMatch(one -> one.components().get("etcd") == ComponentState.FAILED);
     }
 
     private List<NodeReports.Report> reachableMembers() {

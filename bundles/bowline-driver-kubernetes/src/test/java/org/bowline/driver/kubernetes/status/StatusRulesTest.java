@@ -203,6 +203,9 @@ class StatusRulesTest {
                         Map.of("etcd", ComponentState.WAITING), EtcdState.UNKNOWN, false, "waiting for admission"));
         assertThat(status().quorumLost()).as("beside a node that cannot join").isTrue();
 
+        cluster.reports(SECOND).withdraw();
+        assertThat(status().quorumLost()).as("while an agent starts").isFalse();
+
         cluster.powerOff(SECOND);
         assertThat(status().quorumLost()).as("on the last node").isTrue();
 
