@@ -59,12 +59,13 @@ final class ProcessReconciler {
     }
 
     private Optional<RunningProcess> adopt() throws IOException {
+        long logged = log.output().size(); // earlier output may be that of a process that has failed
         Optional<RunningProcess> recorded = records.read()
                 .map(saved -> new RunningProcess(
                         DetachedProcess.adopt(saved.fingerprint()),
                         saved,
                         new LivenessProbe(records, limits.pause(), saved.ready()),
-                        0));
+                        logged));
         if (recorded.isEmpty() || !recorded.get().exists()) {
             return Optional.empty();
         }
