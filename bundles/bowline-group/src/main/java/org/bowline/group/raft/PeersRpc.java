@@ -3,6 +3,7 @@ package org.bowline.group.raft;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +85,12 @@ record PeersRpc(RpcType type, RaftChannelPool channels) implements RaftServerRpc
     private byte[] call(RaftRpcRequestProto header, byte kind, AbstractMessage request, Duration limit)
             throws IOException {
         HostId voter = new HostId(header.getReplyId().toStringUtf8());
-        return channels.call(voter, kind, request.toByteArray(), limit);
+        try {
+            return channels.call(voter, kind, request.toByteArray(), limit);
+        } catch (SocketTimeoutException e) {
+            // Ratis takes every InterruptedIOException for an interrupt; see RatisWorkarounds.hasLostAnAppender.
+            throw new IOException(voter + " did not respond in time", e);
+        }
     }
 
     @Override

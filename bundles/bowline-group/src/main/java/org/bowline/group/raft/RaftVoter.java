@@ -154,11 +154,13 @@ public final class RaftVoter implements Closeable {
 
     /**
      * Whether the voter needs a restart, either because it is stuck in its term (for example, after the disk filled up)
-     * or because it is a leader that rejects every configuration change. This is also briefly true at the start of each
-     * term.
+     * or because it is a leader that rejects every configuration change or neglects a voter. This is also briefly true
+     * at the start of each term.
      */
     public boolean stalled() throws IOException {
-        return refusesChanges || RatisWorkarounds.isStalled(division());
+        return refusesChanges
+                || RatisWorkarounds.isStalled(division())
+                || RatisWorkarounds.hasLostAnAppender(division());
     }
 
     /** Whether this host is the leader and has applied all entries from earlier terms. */

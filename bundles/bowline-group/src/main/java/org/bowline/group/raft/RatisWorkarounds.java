@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
@@ -96,6 +100,22 @@ final class RatisWorkarounds {
         return division != null
                 && (written(division) < division.getInfo().getCurrentTerm()
                         || (division.getInfo().isCandidate() && !runsElection(division.getThreadGroup())));
+    }
+
+    /**
+     * Whether this leader no longer sends anything to one of its voters. Ratis treats a voter whose appender it has
+     * restarted like a new one, and drops that appender for good if the voter is unreachable while another is added.
+     */
+    static boolean hasLostAnAppender(RaftServer.@Nullable Division division) {
+        if (division == null || !division.getInfo().isLeaderReady()) {
+            return false;
+        }
+        Set<RaftPeerId> served = division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .collect(Collectors.toSet());
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .anyMatch(voter -> !voter.equals(division.getId()) && !served.contains(voter));
     }
 
     /**

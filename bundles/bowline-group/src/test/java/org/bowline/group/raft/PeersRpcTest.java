@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.bowline.api.peers.Peers;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,23 @@ class PeersRpcTest {
 
         assertThatThrownBy(() -> rpc.installSnapshot(snapshot())).isInstanceOf(InterruptedIOException.class);
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void aTimeoutDoesNotLookLikeAnInterrupt() {
+        Peers silent = TestServices.proxy(Peers.class, (self, method, arguments) -> {
+            throw new SocketTimeoutException("no response");
+        });
+        var request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .build();
+
+        try (PeersRpc timingOut =
+                new PeersRpc(new PeersRpcType(), new RaftChannelPool(silent, "aaaaaaaaaaaaaaaa", revision -> {}))) {
+            assertThatThrownBy(() -> timingOut.appendEntries(request))
+                    .isExactlyInstanceOf(IOException.class)
+                    .hasCauseInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     @Test
