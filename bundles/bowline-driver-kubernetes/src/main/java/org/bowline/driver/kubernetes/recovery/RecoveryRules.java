@@ -106,7 +106,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
             if (!node.equals(hosts.spec().self()) && hosts.reports().isReachable(node)) {
                 plan.warning(
                         hosts.hostName(node)
-                                + " is reachable too, and may have newer data. Check in kubernetes:status whether its etcd can be repaired instead");
+                                + " is reachable too. If it has been a member of etcd, it may have newer data, which the recovery sets aside");
             }
         }
     }
@@ -136,7 +136,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
                 return Optional.of(
                         new Reason(
                                 REFUSED,
-                                "etcd is not known to have lost its quorum. If this node has just started, try again in a minute"));
+                                "etcd is not known to have lost its quorum. If this node has just started, try again in a minute. If a takeover has forgotten a control-plane node, add that host again first"));
             }
         } else if (!seed.snapshots().containsKey(snapshot)) {
             return Optional.of(new Reason(Refusal.NOT_FOUND, name + " has no snapshot named " + snapshot));
