@@ -8,6 +8,7 @@ import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
 import static org.bowline.volumes.state.Snapshot.Trigger.RELEASED;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.plan.Approval;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.api.Volumes;
@@ -119,6 +121,25 @@ class InterferenceApiIT extends VolumeScenario {
         a.step(new InterruptedSteps<>(a.steps, 15));
 
         assertThat(lastJob().progress().lastError()).contains("stopped the step");
+    }
+
+    @Test
+    void aPodThatWasScheduledToTheOldNodeIsDeletedSoThatItIsScheduledAgain() throws IOException {
+        createVolume("spool");
+        a.replacements.start(Replacement.of(Job.Type.MOVE, original.claim(), "", "c"), Approval.ANY, USER);
+        advanceTo(Phase.STARTING);
+        Pod placed = Fixtures.pod(namespace, "placed", "data");
+        placed.getSpec().setNodeName("c");
+        Pod bare = Fixtures.pod(namespace, "bare", "data");
+        bare.getMetadata().setOwnerReferences(List.of());
+        List<Pod> others = List.of(placed, bare, Fixtures.pod(namespace, "other", "spool"));
+        others.forEach(pod -> api.resource(pod).create());
+        Resource<Pod> misplaced = createPod("misplaced", "data");
+
+        a.step(new InterruptedSteps<>(a.steps, 15));
+
+        assertThat(misplaced.require().isMarkedForDeletion()).isTrue();
+        assertThat(others).noneMatch(pod -> api.resource(pod).require().isMarkedForDeletion());
     }
 
     @Test
