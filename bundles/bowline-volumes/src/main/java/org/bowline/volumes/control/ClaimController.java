@@ -137,6 +137,7 @@ public final class ClaimController {
         }
         Set<String> busy = jobs.busyClaims();
         Set<HostId> reachable = catalog.copies().reports().keySet();
+        List<MisplacedPod> misplaced = MisplacedPod.find(state, nodes);
         List<Object> input = List.of(
                 state.claims(),
                 state.volumes(),
@@ -144,7 +145,8 @@ public final class ClaimController {
                 records.version(),
                 inventories.all(),
                 busy,
-                reachable);
+                reachable,
+                misplaced);
         if (input.equals(settled)) {
             return MAX_RETRY;
         }
@@ -154,6 +156,11 @@ public final class ClaimController {
             addDeletions(tasks, state);
             addLostEphemeralVolumes(tasks, state, reachable);
             addDiscards(tasks, state, busy, reachable);
+            for (MisplacedPod pod : misplaced) {
+                tasks.put(
+                        "delete the misplaced pod " + pod.name(),
+                        () -> pod.deleteIfDue(kubernetes.api(), Instant.now()));
+            }
         }
         settled = tasks.isEmpty() ? input : List.of();
         return run(tasks);

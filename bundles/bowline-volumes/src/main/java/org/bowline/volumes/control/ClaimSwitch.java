@@ -266,32 +266,6 @@ record ClaimSwitch(
         return true;
     }
 
-    /**
-     * Deletes the pods that wait on another node than that of the new volume, so that their controllers create them
-     * again. The scheduler can place a pod by a claim that has just been replaced, and never corrects that.
-     */
-    void deleteMisplacedPods(List<KubernetesAccess.Node> nodes) throws IOException {
-        Source volume = item.to();
-        Set<String> otherNodes = nodes.stream()
-                .filter(node -> !node.host().equals(volume.host()))
-                .map(KubernetesAccess.Node::name)
-                .collect(Collectors.toSet());
-        for (Pod pod :
-                new ClaimUsers(cache.pods().in(volume.namespace()), List.of()).controlled(Set.of(volume.claim()))) {
-            boolean misplaced = otherNodes.contains(pod.getSpec().getNodeName())
-                    && "Pending".equals(pod.getStatus().getPhase());
-            if (misplaced && isBoundTo(volume)) {
-                delete(pod, isOnLiveNode(pod) ? null : 0L);
-            }
-        }
-    }
-
-    private boolean isBoundTo(Source volume) throws IOException {
-        return ClaimBinder.readClaim(api, volume.claim())
-                .filter(claim -> ClaimBinder.refersTo(claim, volume))
-                .isPresent();
-    }
-
     private void removeFinalizer(PersistentVolumeClaim claim) throws IOException {
         claim.removeFinalizer(FINALIZER);
         write(() -> api.resource(claim).update());

@@ -213,20 +213,8 @@ public final class JobSteps implements StepAction<Job> {
 
     private Outcome<Job> awaitPods(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
-        StepWait.untilNone(run, attempt, () -> {
-            if (isMisbound(job)) {
-                return List.of();
-            }
-            deleteMisplacedPods(job, attempt);
-            return notReady(job);
-        });
+        StepWait.untilNone(run, attempt, () -> isMisbound(job) ? List.of() : notReady(job));
         return isMisbound(job) ? Outcome.next(job.in(Phase.SWITCHING)) : Outcome.finished(job);
-    }
-
-    private void deleteMisplacedPods(Job job, StepAttempt attempt) throws IOException {
-        for (Job.Item item : job.items()) {
-            claim(item, attempt).deleteMisplacedPods(kubernetes.nodes());
-        }
     }
 
     /** Returns whether an etcd restore has undone the switch. */

@@ -8,7 +8,6 @@ import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
 import static org.bowline.volumes.state.Snapshot.Trigger.RELEASED;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.identity.HostId;
-import org.bowline.api.plan.Approval;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.api.Volumes;
@@ -123,22 +121,35 @@ class InterferenceApiIT extends VolumeScenario {
         assertThat(lastJob().progress().lastError()).contains("stopped the step");
     }
 
+    private Pod createOn(String node, Pod pod) {
+        pod.getSpec().setNodeName(node);
+        return api.resource(pod).create();
+    }
+
     @Test
-    void aPodThatWasScheduledToTheOldNodeIsDeletedSoThatItIsScheduledAgain() throws IOException {
-        createVolume("spool");
-        a.replacements.start(Replacement.of(Job.Type.MOVE, original.claim(), "", "c"), Approval.ANY, USER);
-        advanceTo(Phase.STARTING);
-        Pod placed = Fixtures.pod(namespace, "placed", "data");
-        placed.getSpec().setNodeName("c");
+    void onlyAPodThatWaitsOnAnotherNodeThanItsVolumeIsDeleted() throws IOException {
         Pod bare = Fixtures.pod(namespace, "bare", "data");
         bare.getMetadata().setOwnerReferences(List.of());
-        List<Pod> others = List.of(placed, bare, Fixtures.pod(namespace, "other", "spool"));
-        others.forEach(pod -> api.resource(pod).create());
-        Resource<Pod> misplaced = createPod("misplaced", "data");
+        Pod running = createOn("c", Fixtures.pod(namespace, "running", "data"));
+        running.getStatus().setPhase("Running");
+        api.resource(running).updateStatus();
+        List<Pod> others =
+                List.of(running, createOn("c", bare), createOn("b", Fixtures.pod(namespace, "placed", "data")));
+        Pod misplaced = createOn("c", Fixtures.pod(namespace, "misplaced", "data"));
+        SERVER.awaitState(state -> state.pods().get(namespace, "misplaced").isPresent());
+        assertThat(MisplacedPod.find(a.reader.freshState(), a.kubernetes.nodes()))
+                .map(MisplacedPod::name)
+                .containsExactly(namespace + "/misplaced");
 
-        a.step(new InterruptedSteps<>(a.steps, 15));
+        Instant created = Instant.parse(misplaced.getMetadata().getCreationTimestamp());
+        new MisplacedPod(misplaced, original).deleteIfDue(api, created.plusSeconds(9));
+        Source replaced = new Source(original.claim(), "pvc-earlier", original.host());
+        new MisplacedPod(misplaced, replaced).deleteIfDue(api, created.plusSeconds(60));
+        assertThat(api.resource(misplaced).require().isMarkedForDeletion()).isFalse();
 
-        assertThat(misplaced.require().isMarkedForDeletion()).isTrue();
+        a.startClaimController();
+
+        await().until(() -> api.resource(misplaced).require().isMarkedForDeletion());
         assertThat(others).noneMatch(pod -> api.resource(pod).require().isMarkedForDeletion());
     }
 
