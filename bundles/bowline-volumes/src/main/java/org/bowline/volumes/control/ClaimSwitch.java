@@ -301,8 +301,12 @@ record ClaimSwitch(
         }
     }
 
-    /** Deletes a pod or a claim, but never a newer one with its name. The client's own method cannot require a uid. */
     private boolean delete(HasMetadata object, @Nullable Long graceSeconds) throws IOException {
+        return write(() -> deleteExactly(api, object, graceSeconds));
+    }
+
+    /** Deletes a pod or a claim, but never a newer one with its name. The client's own method cannot require a uid. */
+    static void deleteExactly(KubernetesClient api, HasMetadata object, @Nullable Long graceSeconds) {
         ObjectMeta metadata = object.getMetadata();
         String path =
                 "/api/v1/namespaces/" + metadata.getNamespace() + "/" + object.getPlural() + "/" + metadata.getName();
@@ -312,7 +316,7 @@ record ClaimSwitch(
                 .withUid(metadata.getUid())
                 .endPreconditions()
                 .build();
-        return write(() -> api.raw(path, "DELETE", options));
+        api.raw(path, "DELETE", options);
     }
 
     /** Returns false if the object was created, changed or deleted since it was read. */

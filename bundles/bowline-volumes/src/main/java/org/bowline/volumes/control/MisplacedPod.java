@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
@@ -19,35 +20,54 @@ import org.slf4j.LoggerFactory;
 /**
  * A pod that waits on another node than that of its volume. The scheduler can place a pod by a claim that has just been
  * replaced, and never corrects that.
+ *
+ * @param onLostNode whether no kubelet will confirm the pod's deletion
  */
-record MisplacedPod(Pod pod, Source volume) {
+record MisplacedPod(Pod pod, Source volume, boolean onLostNode) {
     private static final Logger LOG = LoggerFactory.getLogger(MisplacedPod.class);
 
     /** Limits the rate of deletions if the pod's template names the wrong node. */
     private static final Duration MIN_AGE = Duration.ofSeconds(10);
 
-    /** Returns the misplaced pods that a controller would create again. */
+    /** Returns the misplaced pods that have a controller, and whose deletion is not already under way. */
     static List<MisplacedPod> find(ClusterState state, List<KubernetesAccess.Node> nodes) {
         List<MisplacedPod> found = new ArrayList<>();
         for (Pod pod : state.pods().all()) {
-            if (isStarting(pod)) {
-                ClaimRefs.mountedBy(pod).stream()
-                        .flatMap(claim -> boundVolume(claim, state).stream())
-                        .filter(volume -> isOnOtherHost(pod, volume, nodes))
+            if (mayWaitForVolumes(pod) && hasController(pod)) {
+                nodes.stream()
+                        .filter(node -> node.name().equals(pod.getSpec().getNodeName()))
                         .findFirst()
-                        .ifPresent(volume -> found.add(new MisplacedPod(pod, volume)));
+                        .flatMap(node -> check(pod, node, state))
+                        .ifPresent(found::add);
             }
         }
         return found;
     }
 
-    private static boolean isStarting(Pod pod) {
+    private static Optional<MisplacedPod> check(Pod pod, KubernetesAccess.Node node, ClusterState state) {
+        boolean deleted = node.lost()
+                ? Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)
+                : pod.isMarkedForDeletion();
+        if (deleted) {
+            return Optional.empty();
+        }
+        return ClaimRefs.mountedBy(pod).stream()
+                .flatMap(claim -> boundVolume(claim, state).stream())
+                .filter(volume -> !volume.host().equals(node.host()))
+                .findFirst()
+                .map(volume -> new MisplacedPod(pod, volume, node.lost()));
+    }
+
+    /** A pod gets its address only once the volumes that its containers use are mounted. */
+    private static boolean mayWaitForVolumes(Pod pod) {
         return pod.getStatus() != null
                 && "Pending".equals(pod.getStatus().getPhase())
-                && pod.getSpec().getNodeName() != null
-                && !pod.isMarkedForDeletion()
-                && pod.getMetadata().getOwnerReferences().stream()
-                        .anyMatch(owner -> Boolean.TRUE.equals(owner.getController()));
+                && pod.getStatus().getPodIP() == null;
+    }
+
+    private static boolean hasController(Pod pod) {
+        return pod.getMetadata().getOwnerReferences().stream()
+                .anyMatch(owner -> Boolean.TRUE.equals(owner.getController()));
     }
 
     private static Optional<Source> boundVolume(String claim, ClusterState state) {
@@ -60,12 +80,6 @@ record MisplacedPod(Pod pod, Source volume) {
                         claim, origin.source().volume(), origin.source().host()));
     }
 
-    private static boolean isOnOtherHost(Pod pod, Source volume, List<KubernetesAccess.Node> nodes) {
-        return nodes.stream()
-                .anyMatch(node -> node.name().equals(pod.getSpec().getNodeName())
-                        && !node.host().equals(volume.host()));
-    }
-
     /** Returns the pod's name as {@code namespace/name}. */
     String name() {
         return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
@@ -74,7 +88,7 @@ record MisplacedPod(Pod pod, Source volume) {
     /**
      * Deletes the pod, unless it is new or its claim has changed. Blocks on the API server.
      *
-     * @throws IOException also if the pod has changed
+     * @throws IOException also if the pod has been replaced
      */
     void deleteIfDue(KubernetesClient api, Instant now) throws IOException {
         Duration age = Duration.between(Instant.parse(pod.getMetadata().getCreationTimestamp()), now)
@@ -86,7 +100,7 @@ record MisplacedPod(Pod pod, Source volume) {
                 .filter(claim -> ClaimBinder.refersTo(claim, volume))
                 .isPresent();
         if (stillBound) {
-            ApiCalls.run(api.resource(pod).lockResourceVersion(pod.getMetadata().getResourceVersion())::delete);
+            ApiCalls.run(() -> ClaimSwitch.deleteExactly(api, pod, onLostNode ? 0L : null));
             LOG.warn(
                     "Deleted the pod {}, because the volume of {} is not on its node {}",
                     name(),

@@ -133,8 +133,11 @@ class InterferenceApiIT extends VolumeScenario {
         Pod running = createOn("c", Fixtures.pod(namespace, "running", "data"));
         running.getStatus().setPhase("Running");
         api.resource(running).updateStatus();
-        List<Pod> others =
-                List.of(running, createOn("c", bare), createOn("b", Fixtures.pod(namespace, "placed", "data")));
+        Pod initialising = createOn("c", Fixtures.pod(namespace, "initialising", "data"));
+        initialising.getStatus().setPodIP("10.244.0.9");
+        api.resource(initialising).updateStatus();
+        List<Pod> others = List.of(
+                running, initialising, createOn("c", bare), createOn("b", Fixtures.pod(namespace, "placed", "data")));
         Pod misplaced = createOn("c", Fixtures.pod(namespace, "misplaced", "data"));
         SERVER.awaitState(state -> state.pods().get(namespace, "misplaced").isPresent());
         assertThat(MisplacedPod.find(a.reader.freshState(), a.kubernetes.nodes()))
@@ -142,15 +145,18 @@ class InterferenceApiIT extends VolumeScenario {
                 .containsExactly(namespace + "/misplaced");
 
         Instant created = Instant.parse(misplaced.getMetadata().getCreationTimestamp());
-        new MisplacedPod(misplaced, original).deleteIfDue(api, created.plusSeconds(9));
+        new MisplacedPod(misplaced, original, false).deleteIfDue(api, created.plusSeconds(9));
         Source replaced = new Source(original.claim(), "pvc-earlier", original.host());
-        new MisplacedPod(misplaced, replaced).deleteIfDue(api, created.plusSeconds(60));
+        new MisplacedPod(misplaced, replaced, false).deleteIfDue(api, created.plusSeconds(60));
         assertThat(api.resource(misplaced).require().isMarkedForDeletion()).isFalse();
 
         a.startClaimController();
 
         await().until(() -> api.resource(misplaced).require().isMarkedForDeletion());
         assertThat(others).noneMatch(pod -> api.resource(pod).require().isMarkedForDeletion());
+
+        powerOff(c);
+        await().until(() -> api.resource(misplaced).get() == null);
     }
 
     @Test
