@@ -213,7 +213,7 @@ public final class ClaimBinder {
      * deleted.
      */
     void deleteObject(Source volume) throws IOException {
-        if (!isClaimed(volume)) {
+        if (!isClaimed(kubernetes.api(), volume)) {
             ApiCalls.run(kubernetes.api().persistentVolumes().withName(volume.volume())::delete);
         }
     }
@@ -224,13 +224,14 @@ public final class ClaimBinder {
                 || records.get(volume.claim())
                         .filter(record -> record.isCurrent(volume.volume()))
                         .isPresent();
-        if (!needed && !isClaimed(volume)) {
+        if (!needed && !isClaimed(kubernetes.api(), volume)) {
             hosts.discard(volume);
         }
     }
 
-    private boolean isClaimed(Source volume) throws IOException {
-        return readClaim(kubernetes.api(), volume.claim())
+    /** Asks the API server whether the volume's claim still refers to it. */
+    static boolean isClaimed(KubernetesClient api, Source volume) throws IOException {
+        return readClaim(api, volume.claim())
                 .filter(claim -> refersTo(claim, volume))
                 .isPresent();
     }

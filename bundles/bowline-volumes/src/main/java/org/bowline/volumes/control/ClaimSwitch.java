@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -187,18 +186,12 @@ record ClaimSwitch(
         Source volume = item.to();
         return Pods.mounting(cache.pods().in(volume.namespace()), Set.of(volume.claim())).stream()
                 .filter(pod -> pod.getSpec().getNodeName() != null)
-                .filter(pod -> isOnLiveNode(pod) ? !pod.isMarkedForDeletion() : !isDeletedByForce(pod))
+                .filter(pod -> !Pods.isDeletionUnderWay(pod, isOnLostNode(pod)))
                 .toList();
     }
 
-    private boolean isOnLiveNode(Pod pod) {
-        return liveNodes.contains(pod.getSpec().getNodeName());
-    }
-
-    /** Only a finalizer keeps such a pod. Without one, its deletion was interrupted and has to be repeated. */
-    private static boolean isDeletedByForce(Pod pod) {
-        return Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)
-                && !pod.getFinalizers().isEmpty();
+    private boolean isOnLostNode(Pod pod) {
+        return !liveNodes.contains(pod.getSpec().getNodeName());
     }
 
     private static String describeTerminating(Pod pod) {
@@ -222,7 +215,7 @@ record ClaimSwitch(
             }
         }
         for (Pod pod : podsToDelete()) {
-            delete(pod, isOnLiveNode(pod) ? null : 0L);
+            delete(pod, isOnLostNode(pod) ? 0L : null);
         }
         return old.isMarkedForDeletion() && !old.hasFinalizer(PROTECTION);
     }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
@@ -45,10 +44,7 @@ record MisplacedPod(Pod pod, Source volume, boolean onLostNode) {
     }
 
     private static Optional<MisplacedPod> check(Pod pod, KubernetesAccess.Node node, ClusterState state) {
-        boolean deleted = node.lost()
-                ? Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)
-                : pod.isMarkedForDeletion();
-        if (deleted) {
+        if (Pods.isDeletionUnderWay(pod, node.lost())) {
             return Optional.empty();
         }
         return ClaimRefs.mountedBy(pod).stream()
@@ -96,10 +92,7 @@ record MisplacedPod(Pod pod, Source volume, boolean onLostNode) {
         if (age.compareTo(MIN_AGE) < 0) {
             return;
         }
-        boolean stillBound = ClaimBinder.readClaim(api, volume.claim())
-                .filter(claim -> ClaimBinder.refersTo(claim, volume))
-                .isPresent();
-        if (stillBound) {
+        if (ClaimBinder.isClaimed(api, volume)) {
             ApiCalls.run(() -> ClaimSwitch.deleteExactly(api, pod, onLostNode ? 0L : null));
             LOG.warn(
                     "Deleted the pod {}, because the volume of {} is not on its node {}",

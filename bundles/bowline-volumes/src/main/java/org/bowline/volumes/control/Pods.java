@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
 
-/** Reads the claims and the snapshot hooks of pods. */
+/** Reads the claims, the snapshot hooks and the deletion state of pods. */
 final class Pods {
     private static final String BEFORE = "bowline.io/pre-snapshot";
     private static final String AFTER = "bowline.io/post-snapshot";
@@ -37,6 +38,21 @@ final class Pods {
                 .filter(pod -> !Collections.disjoint(ClaimRefs.mountedBy(pod), claims))
                 .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
                 .toList();
+    }
+
+    /**
+     * Returns whether another request to delete the pod would have no effect.
+     *
+     * @param onLostNode whether no kubelet will confirm the deletion, so that it has to be forced
+     */
+    static boolean isDeletionUnderWay(Pod pod, boolean onLostNode) {
+        return onLostNode ? isDeletedByForce(pod) : pod.isMarkedForDeletion();
+    }
+
+    /** Only a finalizer keeps such a pod. Without one, its deletion was interrupted and has to be repeated. */
+    private static boolean isDeletedByForce(Pod pod) {
+        return Objects.equals(pod.getMetadata().getDeletionGracePeriodSeconds(), 0L)
+                && !pod.getFinalizers().isEmpty();
     }
 
     /** Returns the hooks of the pods that use volumes of one namespace. Blocks on the API server. */

@@ -7,6 +7,7 @@ import static org.bowline.volumes.control.Fixtures.assertRefused;
 import static org.bowline.volumes.state.Snapshot.Trigger.MANUAL;
 import static org.bowline.volumes.state.Snapshot.Trigger.RELEASED;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.identity.HostId;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.api.Volumes;
@@ -157,6 +159,26 @@ class InterferenceApiIT extends VolumeScenario {
 
         powerOff(c);
         await().until(() -> api.resource(misplaced).get() == null);
+    }
+
+    /** The API server first sets the grace period and then removes the pod, and can fail between those writes. */
+    @Test
+    void anInterruptedDeletionOfAMisplacedPodOnALostNodeIsRepeated() throws IOException {
+        Pod pod = createOn("c", Fixtures.pod(namespace, "misplaced", "data"));
+        pod.getMetadata().setDeletionTimestamp(Instant.now().toString());
+        pod.getMetadata().setDeletionGracePeriodSeconds(0L);
+        List<HasMetadata> objects = List.of(
+                pod,
+                claim().require(),
+                api.persistentVolumes().withName(original.volume()).require());
+        powerOff(c);
+
+        assertThat(MisplacedPod.find(ClusterState.of(objects), a.kubernetes.nodes()))
+                .containsExactly(new MisplacedPod(pod, original, true));
+
+        pod.getMetadata().setFinalizers(List.of("example.com/hold"));
+        assertThat(MisplacedPod.find(ClusterState.of(objects), a.kubernetes.nodes()))
+                .isEmpty();
     }
 
     @Test
