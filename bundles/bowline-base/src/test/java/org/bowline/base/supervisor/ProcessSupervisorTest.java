@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,23 @@ class ProcessSupervisorTest {
 
         until(() -> children().size() == 2);
         assertThat(alive(children().get(0))).isFalse();
+    }
+
+    @Test
+    void theExitOfAnAdoptedProcessIsExplainedOnlyByOutputSinceItsAdoption() throws Exception {
+        ProcessSupervisor first = start(false);
+        until(() -> first.logs(10, "", "").lines().equals(List.of("up")));
+        first.detach();
+        SupervisionPolicy slowRestart = new SupervisionPolicy(SHORT, MINUTE, MINUTE, MINUTE, 1 << 20);
+        ProcessSupervisor next = new ProcessSupervisor(folder, slowRestart, lines -> Optional.of("cause in " + lines));
+        supervisors.add(next);
+        next.run(spec(false));
+
+        Files.writeString(folder.resolve("log"), "disk full\n", StandardOpenOption.APPEND);
+        kill(mainPid());
+
+        until(() -> next.problem().isPresent());
+        assertThat(next.problem().orElseThrow().detail()).contains("cause in [disk full]");
     }
 
     @Test
