@@ -3,6 +3,7 @@ package org.bowline.volumes.control;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.time.Duration;
@@ -126,9 +127,11 @@ public final class ClaimController {
         if (!jobs.voters().isFirst()) {
             return MAX_RETRY;
         }
+        KubernetesClient api;
         ClusterState state;
         List<KubernetesAccess.Node> nodes;
         try {
+            api = kubernetes.api(); // first, so that pods from before an etcd restore never meet the new client
             state = reader.freshState();
             nodes = kubernetes.nodes();
         } catch (IOException e) {
@@ -156,11 +159,9 @@ public final class ClaimController {
             addDeletions(tasks, state);
             addLostEphemeralVolumes(tasks, state, reachable);
             addDiscards(tasks, state, busy, reachable);
-            for (MisplacedPod pod : misplaced) {
-                tasks.put(
-                        "delete the misplaced pod " + pod.name(),
-                        () -> pod.deleteIfDue(kubernetes.api(), Instant.now()));
-            }
+        }
+        for (MisplacedPod pod : misplaced) {
+            tasks.put("delete the misplaced pod " + pod.name(), () -> pod.deleteIfDue(api, Instant.now()));
         }
         settled = tasks.isEmpty() ? input : List.of();
         return run(tasks);

@@ -1,6 +1,7 @@
 package org.bowline.volumes.control;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,7 +29,10 @@ record MisplacedPod(Pod pod, Source volume, boolean onLostNode) {
     /** Limits the rate of deletions if the pod's template names the wrong node. */
     private static final Duration MIN_AGE = Duration.ofSeconds(10);
 
-    /** Returns the misplaced pods that have a controller, and whose deletion is not already under way. */
+    /**
+     * Returns the misplaced pods that have a controller, and whose deletion is not already under way. Kubernetes itself
+     * deletes the pods of a node that no longer exists.
+     */
     static List<MisplacedPod> find(ClusterState state, List<KubernetesAccess.Node> nodes) {
         List<MisplacedPod> found = new ArrayList<>();
         for (Pod pod : state.pods().all()) {
@@ -54,11 +58,15 @@ record MisplacedPod(Pod pod, Source volume, boolean onLostNode) {
                 .map(volume -> new MisplacedPod(pod, volume, node.lost()));
     }
 
-    /** A pod gets its address only once the volumes that its containers use are mounted. */
+    /**
+     * A pod gets an address of its own only once the volumes that its containers use are mounted. With
+     * {@code hostNetwork}, it has its node's address from the start.
+     */
     private static boolean mayWaitForVolumes(Pod pod) {
-        return pod.getStatus() != null
-                && "Pending".equals(pod.getStatus().getPhase())
-                && pod.getStatus().getPodIP() == null;
+        PodStatus status = pod.getStatus();
+        return status != null
+                && "Pending".equals(status.getPhase())
+                && (status.getPodIP() == null || status.getPodIP().equals(status.getHostIP()));
     }
 
     private static boolean hasController(Pod pod) {
@@ -88,7 +96,7 @@ record MisplacedPod(Pod pod, Source volume, boolean onLostNode) {
      */
     void deleteIfDue(KubernetesClient api, Instant now) throws IOException {
         Duration age = Duration.between(Instant.parse(pod.getMetadata().getCreationTimestamp()), now)
-                .abs();
+                .abs(); // a clock that was set back must not delay the repair
         if (age.compareTo(MIN_AGE) < 0) {
             return;
         }

@@ -138,8 +138,16 @@ class InterferenceApiIT extends VolumeScenario {
         Pod initialising = createOn("c", Fixtures.pod(namespace, "initialising", "data"));
         initialising.getStatus().setPodIP("10.244.0.9");
         api.resource(initialising).updateStatus();
+        Pod owned = Fixtures.pod(namespace, "owned", "data");
+        owned.getMetadata().getOwnerReferences().get(0).setController(false);
         List<Pod> others = List.of(
-                running, initialising, createOn("c", bare), createOn("b", Fixtures.pod(namespace, "placed", "data")));
+                running,
+                initialising,
+                createOn("c", bare),
+                createOn("c", owned),
+                createOn("c", Fixtures.pod(namespace, "unbound", "missing")),
+                createOn("unknown", Fixtures.pod(namespace, "orphan", "data")),
+                createOn("b", Fixtures.pod(namespace, "placed", "data")));
         Pod misplaced = createOn("c", Fixtures.pod(namespace, "misplaced", "data"));
         SERVER.awaitState(state -> state.pods().get(namespace, "misplaced").isPresent());
         assertThat(MisplacedPod.find(a.reader.freshState(), a.kubernetes.nodes()))
@@ -159,6 +167,39 @@ class InterferenceApiIT extends VolumeScenario {
 
         powerOff(c);
         await().until(() -> api.resource(misplaced).get() == null);
+
+        // The controller is idle now, and nothing changes except for a pod.
+        SERVER.awaitState(state -> state.pods().get(namespace, "misplaced").isEmpty());
+        Pod later = createOn("c", Fixtures.pod(namespace, "later", "data"));
+        await().until(() -> api.resource(later).get() == null);
+    }
+
+    @Test
+    void aMisplacedPodInTheHostsNetworkIsFoundUntilItTerminates() throws IOException {
+        Pod pod = createOn("c", Fixtures.pod(namespace, "misplaced", "missing", "data"));
+        pod.getStatus().setHostIP("192.0.2.3");
+        pod.getStatus().setPodIP("192.0.2.3");
+        assertThat(findMisplaced(pod)).containsExactly(new MisplacedPod(pod, original, false));
+
+        pod.getMetadata().setDeletionTimestamp(Instant.now().toString());
+        assertThat(findMisplaced(pod)).isEmpty();
+    }
+
+    private List<MisplacedPod> findMisplaced(Pod pod) throws IOException {
+        HasMetadata volume = api.persistentVolumes().withName(original.volume()).require();
+        return MisplacedPod.find(ClusterState.of(List.of(pod, claim().require(), volume)), a.kubernetes.nodes());
+    }
+
+    @Test
+    void aPodWithTheNameOfAMisplacedOneIsNotDeleted() {
+        Pod misplaced = createOn("c", Fixtures.pod(namespace, "database-0", "data"));
+        api.resource(misplaced).withGracePeriod(0).delete();
+        Pod successor = createOn("b", Fixtures.pod(namespace, "database-0", "data"));
+        Instant later = Instant.now().plusSeconds(60);
+
+        assertThatIOException().isThrownBy(() -> new MisplacedPod(misplaced, original, true).deleteIfDue(api, later));
+
+        assertThat(api.resource(successor).require().isMarkedForDeletion()).isFalse();
     }
 
     /** The API server first sets the grace period and then removes the pod, and can fail between those writes. */
@@ -167,18 +208,11 @@ class InterferenceApiIT extends VolumeScenario {
         Pod pod = createOn("c", Fixtures.pod(namespace, "misplaced", "data"));
         pod.getMetadata().setDeletionTimestamp(Instant.now().toString());
         pod.getMetadata().setDeletionGracePeriodSeconds(0L);
-        List<HasMetadata> objects = List.of(
-                pod,
-                claim().require(),
-                api.persistentVolumes().withName(original.volume()).require());
         powerOff(c);
-
-        assertThat(MisplacedPod.find(ClusterState.of(objects), a.kubernetes.nodes()))
-                .containsExactly(new MisplacedPod(pod, original, true));
+        assertThat(findMisplaced(pod)).containsExactly(new MisplacedPod(pod, original, true));
 
         pod.getMetadata().setFinalizers(List.of("example.com/hold"));
-        assertThat(MisplacedPod.find(ClusterState.of(objects), a.kubernetes.nodes()))
-                .isEmpty();
+        assertThat(findMisplaced(pod)).isEmpty();
     }
 
     @Test
