@@ -81,7 +81,7 @@ public final class JobSteps implements StepAction<Job> {
             return Outcome.failed("\"" + change.get() + "\" began at the same time. The volumes were not changed");
         }
         return switch (job.phase()) {
-            case SNAPSHOTTING -> takeSnapshot(job, attempt);
+            case SNAPSHOTTING -> takeSnapshot(run, attempt);
             case COPYING -> job.type() == Job.Type.MOVE ? copyForMove(run, attempt) : copyForRestore(run, attempt);
             case STOPPING -> stopPods(run, attempt);
             case FINALISING -> finalise(run, attempt);
@@ -91,9 +91,10 @@ public final class JobSteps implements StepAction<Job> {
         };
     }
 
-    private Outcome<Job> takeSnapshot(Job job, StepAttempt attempt) throws IOException {
+    private Outcome<Job> takeSnapshot(Run<Job> run, StepAttempt attempt) throws IOException {
+        Job job = run.state();
         List<Source> volumes = reader.live().volumes().bound(job.namespace());
-        snapshotter.take(volumes, job.snapshot(), job.trigger(), attempt::check);
+        snapshotter.takeForJob(run.id(), volumes, job.snapshot(), job.trigger(), attempt::check);
         catalog.setFailure(job.namespace(), "");
         if (job.trigger() == Trigger.MANUAL) {
             long start = System.nanoTime();
@@ -108,7 +109,7 @@ public final class JobSteps implements StepAction<Job> {
     private Outcome<Job> copyForMove(Run<Job> run, StepAttempt attempt) throws IOException {
         Job job = run.state();
         String name = run.id() + "-first";
-        snapshotter.take(job.oldVolumes(), name, Trigger.PRECOPY, attempt::check);
+        snapshotter.takeForJob(run.id(), job.oldVolumes(), name, Trigger.PRECOPY, attempt::check);
         for (Job.Item item : job.items()) {
             tasks.restore(
                     item.to().host(), run.id(), named(Objects.requireNonNull(item.from()), name), null, attempt::check);
@@ -187,7 +188,7 @@ public final class JobSteps implements StepAction<Job> {
                                 ? List.of()
                                 : mounted);
             }
-            snapshotter.take(job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
+            snapshotter.takeForJob(run.id(), job.oldVolumes(), lastSnapshot(run), Trigger.RELEASED, attempt::check);
             createVolumes(run, attempt);
         }
         Map<Source, Snapshot.Contents> initial = new HashMap<>();

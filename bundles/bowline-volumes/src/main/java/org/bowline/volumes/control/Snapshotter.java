@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
@@ -54,6 +55,15 @@ public final class Snapshotter {
      * others, and neither does a volume that awaits its restore from a site backup.
      */
     void take(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+        takeForJob(UUID.randomUUID().toString(), volumes, name, trigger, watcher);
+    }
+
+    /**
+     * Like {@link #take}, but a repeated call continues the job's tasks on the hosts. The name cannot identify them,
+     * because a new snapshot may get that of a deleted one, and would then also get its data.
+     */
+    void takeForJob(String jobId, List<Source> volumes, String name, Trigger trigger, Watcher watcher)
+            throws IOException {
         List<Source> waiting = awaitingBackup(volumes);
         Map<HostId, List<Source>> byHost = volumes.stream()
                 .filter(volume -> !waiting.contains(volume))
@@ -62,7 +72,7 @@ public final class Snapshotter {
         IOException failure = null;
         for (List<Source> onHost : byHost.values()) {
             try {
-                takeOnHost(onHost, name, trigger, watcher);
+                takeOnHost(jobId, onHost, name, trigger, watcher);
             } catch (IOException e) {
                 failure = e;
             }
@@ -91,7 +101,8 @@ public final class Snapshotter {
         return reader.hasCluster() ? reader.cached() : reader.withoutCluster();
     }
 
-    private void takeOnHost(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
+    private void takeOnHost(String jobId, List<Source> volumes, String name, Trigger trigger, Watcher watcher)
+            throws IOException {
         ClusterVolumes cluster = read();
         HostId host = volumes.get(0).host();
         if (!cluster.copies().isReachable(host)) {
@@ -112,7 +123,7 @@ public final class Snapshotter {
                 names,
                 hooks,
                 trigger == Trigger.PRECOPY ? Duration.ZERO : cluster.policy().maxPause());
-        Map<String, Snapshot.Contents> taken = tasks.take(host, name + names, request, watcher);
+        Map<String, Snapshot.Contents> taken = tasks.take(host, jobId + "/" + name + names, request, watcher);
 
         Map<Source, Snapshot.Contents> checked = new HashMap<>();
         for (Source volume : volumes) {

@@ -28,6 +28,7 @@ import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.SnapshotRow;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Job.Phase;
+import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -170,6 +171,29 @@ class JobStepsApiIT extends VolumeScenario {
         assertThat(finish()).isEmpty();
         assertThat(current().host()).isEqualTo(a.id);
         assertThat(rows(current())).hasContent("first");
+    }
+
+    /** A name is the time, so it is used again after a deletion within a second, or after the clock was set back. */
+    @Test
+    void aSnapshotWithTheNameOfADeletedOneHasThePresentData() throws IOException {
+        Snapshot deleted = snapshot("reused");
+        a.catalog.edit(edit -> edit.remove(deleted));
+        Files.writeString(rows(original), "written later");
+
+        Snapshot second = snapshot("reused");
+        assertThat(second.root()).isNotEqualTo(deleted.root());
+
+        for (String rows : List.of("before a job", "before the next job")) {
+            Snapshot earlier = a.catalog.index().named(original, "reused").orElseThrow();
+            a.catalog.edit(edit -> edit.remove(earlier));
+            Files.writeString(rows(original), rows);
+
+            a.jobs.start(Jobs.newId(), Job.snapshot(namespace, "reused", Snapshot.Trigger.TRANSFER), USER);
+
+            assertThat(finish()).isEmpty();
+            assertThat(a.catalog.index().named(original, "reused").orElseThrow().root())
+                    .isNotEqualTo(earlier.root());
+        }
     }
 
     @Test
