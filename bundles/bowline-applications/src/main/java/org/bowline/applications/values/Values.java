@@ -113,15 +113,7 @@ public final class Values {
     /** Applies a user's input; see {@link DeployRequest}. */
     public Values with(ObjectNode input, boolean replace) throws RefusedException {
         ObjectNode next = replace ? input.deepCopy() : merge(tree.deepCopy(), input.deepCopy());
-        for (Map.Entry<String, JsonNode> leaf : leaves(next).entrySet()) {
-            if (leaf.getValue().asText().equals(Settings.MASK)) {
-                JsonNode current = tree.at(leaf.getKey());
-                if (!current.isValueNode()) {
-                    throw invalid(path(leaf.getKey()) + " is " + Settings.MASK + ", but it has no value to keep");
-                }
-                put(next, leaf.getKey(), current);
-            }
-        }
+        new MaskedInput(tree, masked()).unmask(next, "");
         for (String secret : replace ? secrets().keySet() : Set.<String>of()) {
             if (next.at(secret).isMissingNode() && !secret.matches(".*/\\d+(/.*)?")) { // list items may have moved
                 put(next, secret, tree.at(secret));

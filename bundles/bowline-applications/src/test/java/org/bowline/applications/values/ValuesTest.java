@@ -3,6 +3,7 @@ package org.bowline.applications.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,8 @@ import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.Difference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValuesTest {
     @AutoClose
@@ -55,6 +58,40 @@ class ValuesTest {
         assertThat(current.with(Values.parse(current.maskedYaml(), BUDGET), true)
                         .unmasked())
                 .isEqualTo(current.unmasked());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            env: [{name: A_TOKEN, value: a}, {name: B_TOKEN, value: b}] | env: [{name: B_TOKEN, value: M}]      | b
+            env: [{name: A_TOKEN, value: a}, {name: B_TOKEN, value: b}] | env: [{name: B_TOKEN, value: M, x: 1}] | b
+            users: [{id: 1, password: a}, {id: 2, password: b}]         | users: [{id: 2, password: M}]         | b
+            users: [{id: 1, password: a}]       | users: [{id: 0, password: c}, {id: 1, password: M}]           | c a
+            tokens: [a, b]                      | tokens: [M, M]                                                | a b
+            """)
+    void aMaskedListItemKeepsItsOwnSecret(String current, String input, String secrets) throws IOException {
+        for (boolean replace : List.of(true, false)) {
+            Values next = values(current).with(withMasks(input), replace);
+
+            assertThat(next.secrets().values()).containsExactly(secrets.split(" "));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tokens: [a, b]                                      | tokens: [M]
+            tokens: [a, b]                                      | tokens: [M, c]
+            env: [{name: A_TOKEN, value: a}]                    | env: [{name: B_TOKEN, value: M}]
+            users: [{id: 1, password: a}, {id: 2, password: b}] | users: [{id: 3, password: M}]
+            """)
+    void aMaskedListItemThatCannotBeIdentifiedIsRefused(String current, String input) {
+        assertThatThrownBy(() -> values(current).with(withMasks(input), true))
+                .isInstanceOfSatisfying(
+                        RefusedException.class,
+                        e -> assertThat(e.refusal()).isEqualTo(ApplicationRefusals.VALUES_INVALID));
+    }
+
+    private static ObjectNode withMasks(String yaml) throws IOException {
+        return Values.parse(yaml.replace("M", "'" + Settings.MASK + "'"), BUDGET);
     }
 
     @Test
