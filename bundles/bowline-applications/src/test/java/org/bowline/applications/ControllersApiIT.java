@@ -1,5 +1,8 @@
 package org.bowline.applications;
 
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.state.Phase;
+import io.fabric8.kubernetes.api.model.Node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -181,6 +184,45 @@ class ControllersApiIT extends ModuleFixture {
 
         assertThat(awaitEnd()).contains("did not become ready", "exited with code 3", "Rolled back to 1.0.0");
         assertThat(applications.failureLog(shop).lines()).anyMatch(line -> line.contains("db-0"));
+    }
+
+    @Test
+    void aDaemonSetThatCrashesOnTheOnlyNodeIsRemovedAgain() throws IOException {
+        api.resource(Fixtures.object(Node.class, "metadata: {name: a}")).create();
+        content.addPackage("1.0.0", """
+                apiVersion: apps/v1
+                kind: DaemonSet
+                metadata: {name: agent}
+                spec:
+                  selector: {matchLabels: {app: agent}}
+                  template:
+                    metadata: {labels: {app: agent}}
+                    spec: {tolerations: [{operator: Exists}], containers: [{name: main, image: {{ quote .Values.image }}}]}
+                """);
+
+        start(applications.install(request("1.0.0", "", 10), USER));
+        ClusterState state = SERVER.awaitState(now -> !now.pods().in(shop.namespace()).isEmpty());
+        report(state.pods().in(shop.namespace()).iterator().next().getMetadata().getName(), CRASHING);
+
+        assertThat(awaitEnd()).contains("did not become ready", "exited with code 3", "removed again");
+    }
+
+    @Test
+    void podsThatChangeOnlyOnDeleteAreReplacedInAnUpgradeAndInItsRollback() throws IOException {
+        start(install("{replicas: 1, strategy: OnDelete}"));
+        report("db-0", READY);
+        assertThat(awaitEnd()).isEmpty();
+
+        String id = start(upgrade("mode: broken"));
+        awaitPodInMode("broken");
+        assertThat(lastRun().state().phase()).isEqualTo(Phase.VERIFY);
+        operations.cancel(id, USER);
+        awaitPodInMode("normal");
+        assertThat(lastRun().finished()).isFalse();
+        report("db-0", READY);
+
+        assertThat(awaitEnd()).contains("Rolled back to 1.0.0").doesNotContain("not ready");
+        refusal(ApplicationRefusals.NO_REVISION, () -> rollback(false).plan());
     }
 
     @Test

@@ -122,6 +122,7 @@ public abstract class ModuleFixture {
     protected static TestApiServer serverWithControllers() {
         return new TestApiServer(
                 "statefulset-controller",
+                "daemonset-controller",
                 "garbage-collector-controller",
                 "persistentvolume-binder-controller",
                 "persistentvolumeclaim-protection-controller");

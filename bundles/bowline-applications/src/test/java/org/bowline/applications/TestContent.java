@@ -57,6 +57,7 @@ public final class TestContent implements Images {
             metadata: {name: db}
             spec:
               replicas: {{ .Values.replicas }}
+              updateStrategy: {type: {{ .Values.strategy | default "RollingUpdate" }}}
               selector: {matchLabels: {app: db}}
               template:
                 metadata: {labels: {app: db, mode: {{ .Values.mode }}}}
@@ -64,6 +65,7 @@ public final class TestContent implements Images {
                   containers:
                     - name: main
                       image: {{ .Values.image }}
+                      readinessProbe: {tcpSocket: {port: 80}}
             {{- range .Values.claims }}
             ---
             apiVersion: v1
@@ -131,6 +133,11 @@ public final class TestContent implements Images {
     /** Adds an unsigned package, and returns its id. */
     public Digest addPackage(String version) throws IOException {
         return addPackage(version, new TestTar());
+    }
+
+    /** Adds a package whose chart also has the given template. */
+    void addPackage(String version, String template) throws IOException {
+        addPackage(version, new TestTar().file("shop/templates/more.yaml", template.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Adds a package whose chart also has the given files. */

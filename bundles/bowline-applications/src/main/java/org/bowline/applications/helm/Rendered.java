@@ -45,7 +45,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
      * One object.
      *
      * @param namespace the object's namespace, or that of the release if it specifies none
-     * @param hook whether the object is a Helm hook
+     * @param hookEvents when Helm creates the object, such as {@code pre-upgrade}; empty if it is not a hook
+     * @param unprobed whether one of its containers has no readiness probe, and so is ready as soon as it starts
      * @param template a hash of the pod template, including its images
      * @param images the images, as the chart writes them
      * @param claims the size of each claim that the object creates, by {@code namespace/name}. The claims of a
@@ -55,12 +56,17 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             String kind,
             String namespace,
             String name,
-            boolean hook,
+            List<String> hookEvents,
+            boolean unprobed,
             int template,
             List<String> images,
             Map<String, String> claims) {
+        public boolean hook() {
+            return !hookEvents.isEmpty();
+        }
+
         public boolean isWorkload() {
-            return WORKLOADS.contains(kind) && !hook;
+            return WORKLOADS.contains(kind) && !hook();
         }
 
         public ObjectKey key() {
@@ -109,7 +115,9 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         String own = object.at("/metadata/namespace").asText("");
         String namespace = own.isEmpty() ? defaultNamespace : own;
         List<String> images = Manifests.images(object);
+        List<String> hookEvents = Manifests.hookEvents(object);
         charge(budget, images);
+        charge(budget, hookEvents);
         charge(budget, List.of(kind, namespace, name));
         Map<String, String> claims = new HashMap<>();
         if (kind.equals("PersistentVolumeClaim")) {
@@ -124,7 +132,11 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
                 kind,
                 namespace,
                 name,
-                object.at("/metadata/annotations").has("helm.sh/hook"),
+                hookEvents,
+                Manifests.podSpec(object)
+                        .path("containers")
+                        .valueStream()
+                        .anyMatch(container -> !container.hasNonNull("readinessProbe")),
                 object.at("/spec/template").hashCode(),
                 images,
                 claims);

@@ -95,7 +95,7 @@ public final class OperationSteps implements StepAction<Task> {
         if (task.phase() == Phase.APPLY
                 && repeated
                 && state.deployed() > task.request().base()) {
-            return Outcome.next(task.at(Phase.RECORD)); // Helm finished just before an interruption
+            return Outcome.next(task.at(Phase.VERIFY)); // Helm finished just before an interruption
         }
         if (task.equals(Task.of(task.release(), task.request()))) {
             prepareVolumes(state, attempt);
@@ -105,9 +105,10 @@ public final class OperationSteps implements StepAction<Task> {
             case STOP -> stop(task, state, attempt);
             case RESTORE -> volumes.restore(task, attempt);
             case APPLY -> apply(task, state, attempt);
+            case VERIFY -> verify(task, state, attempt);
             case REVERT -> Outcome.next(task.at(Phase.RECORD)).withFailure(revert(task, state, attempt));
             case UNINSTALL -> uninstall(task, state, attempt);
-            case ERASE -> erase(task, attempt);
+            case ERASE -> new Erasure(volumes, claims).perform(task, attempt);
             case RECORD -> recordResult(run, state);
         };
     }
@@ -152,7 +153,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
-            return Outcome.next(task.at(Phase.RECORD));
+            return Outcome.next(task.at(Phase.VERIFY));
         } catch (HelmException e) {
             rethrowIfTransient(e);
             return Outcome.failed(troubleshooter.explain(task, e.getMessage()));
@@ -178,6 +179,21 @@ public final class OperationSteps implements StepAction<Task> {
         } else {
             helm.upgrade(input, request.timeout(), attempt);
         }
+    }
+
+    private Outcome<Task> verify(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
+        if (state.deployed() <= task.request().base()) { // after an etcd restore, for example
+            return Outcome.failed("The new revision is missing from Kubernetes");
+        }
+        List<String> pending = awaitRollout(task, state.currentRevision(releases), attempt);
+        return pending.isEmpty()
+                ? Outcome.next(task.at(Phase.RECORD))
+                : Outcome.failed(troubleshooter.explainRollout(task, pending));
+    }
+
+    private List<String> awaitRollout(Task task, Revision revision, StepAttempt attempt) throws IOException {
+        return new RolloutWait(kubernetes, revision.rendered(), System::nanoTime)
+                .await(task.request().timeout(), unblocking(task, attempt));
     }
 
     /** Undoes the operation, and returns a sentence that describes the result. */
@@ -222,7 +238,9 @@ public final class OperationSteps implements StepAction<Task> {
                 previous.values(),
                 request.timeout(),
                 unblocking(task, attempt));
-        return "Rolled back to " + previous.version() + describeData(request, restored);
+        List<String> pending = awaitRollout(task, previous, attempt);
+        String result = "Rolled back to " + previous.version() + describeData(request, restored);
+        return pending.isEmpty() ? result : result + ". That version is not ready either: " + pending.get(0);
     }
 
     private static String describeData(Request request, boolean restored) {
@@ -258,36 +276,6 @@ public final class OperationSteps implements StepAction<Task> {
                             + task.release().name() + ".*";
             return Outcome.<Task>failed(cause).withFailure("The release may be partly deleted" + fix);
         }
-    }
-
-    /** A replaced volume is often on a dead host, which must not keep the others from being erased. */
-    private Outcome<Task> erase(Task task, StepAttempt attempt) throws IOException {
-        List<String> failures = new ArrayList<>();
-        for (Volume volume : volumes.requireVolumes().currentAndReplaced()) {
-            if (task.request().erase().contains(volume.id())) {
-                try {
-                    if (claims.delete(volume, task.request().timeout(), attempt)) {
-                        volumes.requireVolumes()
-                                .erase(volume.id(), task.request().actor());
-                    } else {
-                        failures.add(
-                                "A pod or a finalizer still holds the claim %s. Remove it, then run volume:delete %s"
-                                        .formatted(volume.claimName(), volume.id()));
-                    }
-                } catch (RefusedException e) {
-                    String failure = "A volume of %s was not erased on %s: %s"
-                            .formatted(volume.claimName(), volume.hostName(), e.detail());
-                    if (isTransient(e)) {
-                        throw new IOException("The release was deleted. " + failure, e);
-                    }
-                    failures.add("%s. %s Then run volume:delete %s"
-                            .formatted(failure, e.reason().fix(), volume.id()));
-                }
-            }
-        }
-        return failures.isEmpty()
-                ? Outcome.next(task.at(Phase.RECORD))
-                : Outcome.failed("The release was deleted. " + String.join(". ", failures));
     }
 
     /**
@@ -364,8 +352,5 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
-    /** The core's refusals, such as a lost quorum, and an outage of the API server are worth a retry. */
-    private static boolean isTransient(RefusedException failure) {
-        return failure.refusal() instanceof Refusal || failure.refusal().status() == HttpURLConnection.HTTP_UNAVAILABLE;
-    }
+
 }

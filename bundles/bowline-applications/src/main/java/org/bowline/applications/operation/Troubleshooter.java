@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = Troubleshooter.class)
 public final class Troubleshooter {
     private static final Logger LOG = LoggerFactory.getLogger(Troubleshooter.class);
+    private static final String NOT_READY = "The application did not become ready in time. ";
     private static final int MAX_PODS = 3;
     private static final int MAX_LINES = 200; // of up to 1000 characters; a Secret holds 1 MiB
     private static final int LINES = 40; // for each container
@@ -49,13 +51,24 @@ public final class Troubleshooter {
 
     /** Saves the output of the failing pods, which the rollback will delete, and returns the root cause. */
     String explain(Task task, String helmMessage) {
+        Optional<Reason> problem = examine(task);
+        boolean podsTimedOut = helmMessage.contains("context deadline") && !helmMessage.contains("hook");
+        return podsTimedOut && problem.isPresent() ? NOT_READY + problem.get().detail() : helmMessage;
+    }
+
+    /** Like {@link #explain}, for what a {@link RolloutWait} has returned. */
+    String explainRollout(Task task, List<String> pending) {
+        return NOT_READY + examine(task).map(Reason::detail).orElse(pending.get(0));
+    }
+
+    private Optional<Reason> examine(Task task) {
         try {
             ApplicationStatus status = monitor.find(task.release().toString());
             saveLogs(task, status);
-            return rootCause(status, helmMessage);
+            return status.problems().stream().findFirst();
         } catch (IOException e) { // the rollback matters more
             LOG.warn("Cannot save the logs of the failed operation on {}: {}", task.release(), e.toString());
-            return helmMessage;
+            return Optional.empty();
         }
     }
 
@@ -72,15 +85,6 @@ public final class Troubleshooter {
         if (data.isPresent()) {
             data.get().withLog(lines).write(kubernetes.api(), operation);
         }
-    }
-
-    private static String rootCause(ApplicationStatus status, String helmMessage) {
-        boolean podsTimedOut = helmMessage.contains("context deadline") && !helmMessage.contains("hook");
-        if (!podsTimedOut || status.problems().isEmpty()) {
-            return helmMessage;
-        }
-        return "The application did not become ready in time. "
-                + status.problems().get(0).detail();
     }
 
     /**
@@ -119,7 +123,7 @@ public final class Troubleshooter {
         }
     }
 
-    /** Deletes the {@link StuckPods}. The precondition protects a pod that has recovered or been replaced. */
+    /** Deletes the {@link StuckPods}. */
     void replaceStuckPods(Task task) {
         try {
             List<Stored> revisions = releases.cached(task.release());
@@ -129,9 +133,7 @@ public final class Troubleshooter {
             KubernetesClient api = kubernetes.api();
             Rendered chart = releases.read(revisions.get(0)).rendered();
             for (Pod pod : StuckPods.find(kubernetes.state(), kubernetes.nodes(), chart)) {
-                String version = pod.getMetadata().getResourceVersion();
-                ApiCalls.run(
-                        () -> api.resource(pod).lockResourceVersion(version).delete());
+                new Workloads(api).deleteIfUnchanged(pod);
             }
         } catch (IOException e) {
             LOG.debug("Cannot delete a stuck pod of {}; will retry: {}", task.release(), e.toString());

@@ -1,5 +1,7 @@
 package org.bowline.applications.operation;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import java.net.HttpURLConnection;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -14,7 +16,7 @@ import org.bowline.applications.helm.Rendered;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
 
-/** Stops an application by deleting its workloads, which Helm creates again. Blocks on the API server. */
+/** Reads and deletes an application's workloads and pods, which Helm creates again. Blocks on the API server. */
 record Workloads(KubernetesClient api) {
     /** Deletes the workloads, and waits until they are gone. */
     void delete(List<Rendered.Resource> workloads, StepAttempt attempt) throws IOException {
@@ -44,6 +46,25 @@ record Workloads(KubernetesClient api) {
                         .delete());
             }
             attempt.await(() -> !isBeingDeleted(workload.key()));
+        }
+    }
+
+    /** Returns the generation of a workload, or 0 if it does not exist. */
+    long generation(ObjectKey key) throws IOException {
+        return ApiCalls.get(() -> resource(key).get() instanceof HasMetadata found
+                ? found.getMetadata().getGeneration()
+                : 0L);
+    }
+
+    /** Deletes a pod from the cache, unless it has recovered, been replaced or changed otherwise. */
+    void deleteIfUnchanged(Pod pod) throws IOException {
+        String version = pod.getMetadata().getResourceVersion();
+        try {
+            ApiCalls.run(() -> api.resource(pod).lockResourceVersion(version).delete());
+        } catch (IOException e) {
+            if (ApiCalls.status(e) != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
         }
     }
 

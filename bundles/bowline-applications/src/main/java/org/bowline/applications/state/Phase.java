@@ -4,8 +4,8 @@ package org.bowline.applications.state;
  * The steps of an operation. Each can be repeated from its start on any control-plane node.
  *
  * <pre>
- * install, upgrade:  [SNAPSHOT] ────────▶ APPLY ──▶ RECORD
- * rollback:          [STOP ─▶ RESTORE] ─▶ APPLY ──▶ RECORD
+ * install, upgrade:  [SNAPSHOT] ────────▶ APPLY ──▶ VERIFY ─▶ RECORD
+ * rollback:          [STOP ─▶ RESTORE] ─▶ APPLY ──▶ VERIFY ─▶ RECORD
  *     after a failure or a cancellation:  REVERT ─▶ RECORD
  * uninstall:         UNINSTALL ─────────▶ ERASE ──▶ RECORD
  * </pre>
@@ -17,8 +17,10 @@ public enum Phase {
     STOP,
     /** Restores the volumes from the snapshot. */
     RESTORE,
-    /** Runs Helm, and waits until the pods are ready. */
+    /** Runs Helm, which waits for the hooks and for most pods. */
     APPLY,
+    /** Waits until all pods run the new revision and are ready. */
+    VERIFY,
     /** Returns to the revision that matches the data, or removes a failed first installation. */
     REVERT,
     /** Deletes the release, and keeps its volumes. */

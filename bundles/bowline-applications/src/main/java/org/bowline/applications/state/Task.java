@@ -36,6 +36,7 @@ public record Task(ReleaseName release, Request request, Phase phase) {
             case STOP -> "Stopping the pods";
             case RESTORE -> "Restoring the data";
             case APPLY, UNINSTALL -> describeHelm();
+            case VERIFY -> "Waiting for the pods";
             case REVERT -> "Rolling back after a failure";
             case ERASE -> "Cleaning up";
             case RECORD -> "Recording the result";

@@ -36,12 +36,14 @@ record TaskType(Audit audit) implements OperationType<Task> {
         Task task = run.state();
         Duration timeout = task.request().timeout();
         Duration helmTime = Helm.limit(timeout).plus(API_TIME);
+        Duration revertTime = helmTime.plus(timeout); // includes the wait for the pods
         return switch (task.phase()) {
             case SNAPSHOT, RESTORE -> revertible(task, DATA_TIME);
             case STOP -> revertible(task, timeout);
             case APPLY -> revertible(task, helmTime);
+            case VERIFY -> revertible(task, timeout.plus(API_TIME));
             case REVERT ->
-                irreversible(task, task.request().restoresData() ? helmTime.plus(DATA_TIME) : helmTime)
+                irreversible(task, task.request().restoresData() ? revertTime.plus(DATA_TIME) : revertTime)
                         .withMaxAttempts(MAX_REVERT_ATTEMPTS);
             case UNINSTALL -> irreversible(task, helmTime);
             case ERASE -> irreversible(task, DATA_TIME);

@@ -24,6 +24,7 @@ class TaskTypeTest {
         "STOP, REVERT, true",
         "RESTORE, REVERT, true",
         "APPLY, REVERT, true",
+        "VERIFY, REVERT, true",
         "REVERT, RECORD, false",
         "UNINSTALL, RECORD, false",
         "ERASE, RECORD, false"

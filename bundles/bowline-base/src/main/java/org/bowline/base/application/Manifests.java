@@ -3,6 +3,7 @@ package org.bowline.base.application;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.Reader;
@@ -55,6 +56,25 @@ public final class Manifests {
                 handler.accept(document);
             }
         });
+    }
+
+    /** Returns the pod specification of a built-in kind of object, or a missing node if it has none. */
+    public static JsonNode podSpec(JsonNode object) {
+        return switch (object.path("kind").asText()) {
+            case "Pod" -> object.path("spec");
+            case "CronJob" -> object.at("/spec/jobTemplate/spec/template/spec");
+            case "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job" ->
+                object.at("/spec/template/spec");
+            default -> MissingNode.getInstance();
+        };
+    }
+
+    /** Returns the events at which Helm creates an object, such as {@code pre-upgrade}; none if it is not a hook. */
+    public static List<String> hookEvents(JsonNode object) {
+        JsonNode events = object.at("/metadata/annotations").path("helm.sh/hook");
+        return events.isMissingNode()
+                ? List.of()
+                : List.of(events.asText().strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
     }
 
     /** Returns the images of all containers in an object, as they are written. Custom resources are searched too. */

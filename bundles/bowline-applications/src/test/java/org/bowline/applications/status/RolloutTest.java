@@ -1,0 +1,147 @@
+package org.bowline.applications.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import org.bowline.applications.Fixtures;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RolloutTest {
+    private static final List<Node> NODES = List.of(new Node("lost", Fixtures.HOST, "b", "", true, false, true));
+    private static final String ON_DELETE = "{type: OnDelete}";
+    private static final String ROLLING = "{type: RollingUpdate}";
+
+    private static Rollout rollout(String kind, HasMetadata... objects) {
+        String declared = "{kind: %s, metadata: {name: db}}".formatted(kind);
+        return new Rollout(
+                ClusterState.of(objects), NODES, Fixtures.revision(declared).rendered());
+    }
+
+    private static <T extends HasMetadata> T workload(Class<T> type, String spec, String status) {
+        return Fixtures.object(type, """
+                metadata:
+                  {name: db, namespace: shop, generation: 2, annotations: {deprecated.daemonset.template.generation: new}}
+                spec: {%s}
+                status: {observedGeneration: 2, %s}
+                """.formatted(spec, status));
+    }
+
+    private static StatefulSet statefulSet(String strategy, int updated, int available) {
+        return workload(
+                StatefulSet.class,
+                "replicas: 2, updateStrategy: " + strategy,
+                "updateRevision: new, updatedReplicas: %d, availableReplicas: %d".formatted(updated, available));
+    }
+
+    private static Pod pod(String kind, int ordinal, String revision, boolean ready) {
+        return Fixtures.object(Pod.class, """
+                metadata:
+                  name: db-%2$d
+                  namespace: shop
+                  uid: uid-%2$d
+                  labels: {controller-revision-hash: %3$s, pod-template-generation: %3$s}
+                  ownerReferences: [{kind: %1$s, name: db}]
+                spec: {nodeName: a}
+                status: {phase: Running, conditions: [{type: Ready, status: '%4$s'}]}
+                """.formatted(kind, ordinal, revision, ready ? "True" : "False"));
+    }
+
+    private static List<String> replaced(StatefulSet set, Pod first, Pod second) {
+        return rollout("StatefulSet", set, first, second).podsToReplace().stream()
+                .map(pod -> pod.getMetadata().getName())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 4, 4, true", "4, 4, 3, false", "5, 4, 4, false", "4, 3, 4, false", "3, 3, 3, false"})
+    void aDeploymentNeedsAllNewPodsAndNoOldOne(int pods, int updated, int available, boolean complete) {
+        String status = "replicas: %d, updatedReplicas: %d, availableReplicas: %d".formatted(pods, updated, available);
+
+        Rollout rollout = rollout("Deployment", workload(Deployment.class, "replicas: 4", status));
+
+        assertThat(rollout.pending().isEmpty()).isEqualTo(complete);
+    }
+
+    @Test
+    void aStatefulSetKeepsOnlyThePodsBelowItsPartition() {
+        String partition = "{type: RollingUpdate, rollingUpdate: {partition: 1}}";
+
+        assertThat(rollout("StatefulSet", statefulSet(partition, 1, 2)).pending())
+                .isEmpty();
+        assertThat(rollout("StatefulSet", statefulSet(partition, 1, 1)).pending())
+                .hasSize(1);
+        assertThat(rollout("StatefulSet", statefulSet(ON_DELETE, 1, 2)).pending())
+                .hasSize(1);
+    }
+
+    @Test
+    void nothingIsCompleteOrDeletedOnTheBasisOfAnOldStatus() {
+        StatefulSet set = statefulSet(ON_DELETE, 2, 2);
+        set.getStatus().setObservedGeneration(1L);
+        assertThat(rollout("StatefulSet", set).pending()).hasSize(1);
+        assertThat(rollout("StatefulSet").pending()).hasSize(1);
+
+        Rollout due = rollout("StatefulSet", statefulSet(ON_DELETE, 0, 0), pod("StatefulSet", 0, "old", false));
+        Rollout stale = new Rollout(due.cluster().withAge(ClusterState.MAX_AGE), NODES, due.chart());
+        assertThat(due.podsToReplace()).hasSize(1);
+        assertThat(stale.podsToReplace()).isEmpty();
+        assertThat(new Rollout(stale.cluster(), NODES, Rendered.NONE).pending()).hasSize(1);
+    }
+
+    @Test
+    void readyPodsAreReplacedOneAtATimeAndOnlyOnDelete() {
+        Pod first = pod("StatefulSet", 0, "old", true);
+        Pod second = pod("StatefulSet", 1, "old", true);
+        assertThat(replaced(statefulSet(ROLLING, 0, 2), first, second)).isEmpty();
+        assertThat(replaced(statefulSet(ON_DELETE, 0, 2), first, second)).containsExactly("db-1");
+
+        second.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z");
+        assertThat(replaced(statefulSet(ON_DELETE, 0, 2), first, second)).isEmpty();
+        assertThat(replaced(statefulSet(ON_DELETE, 1, 2), first, pod("StatefulSet", 1, "new", false)))
+                .isEmpty();
+        assertThat(replaced(statefulSet(ON_DELETE, 1, 2), first, pod("StatefulSet", 1, "new", true)))
+                .containsExactly("db-0");
+    }
+
+    @Test
+    void anUnreadyPodIsReplacedFirstUnlessItsHostIsLost() {
+        Pod broken = pod("StatefulSet", 0, "old", false);
+        Pod ready = pod("StatefulSet", 1, "old", true);
+        assertThat(replaced(statefulSet(ON_DELETE, 0, 1), broken, ready)).containsExactly("db-0");
+
+        broken.getSpec().setNodeName("lost");
+        assertThat(replaced(statefulSet(ON_DELETE, 0, 1), broken, ready)).isEmpty();
+    }
+
+    @Test
+    void aDaemonSetReplacesItsOldPodsOnDelete() {
+        DaemonSet set = workload(
+                DaemonSet.class,
+                "updateStrategy: " + ON_DELETE,
+                "desiredNumberScheduled: 2, updatedNumberScheduled: 1, numberAvailable: 2");
+        Pod old = pod("DaemonSet", 0, "old", true);
+
+        assertThat(rollout("DaemonSet", set, old, pod("DaemonSet", 1, "new", true))
+                        .podsToReplace())
+                .containsExactly(old);
+    }
+
+    @Test
+    void thePodsOfAReplicaSetMustBeReadyUnlessTheyWereEvicted() {
+        Pod pod = pod("ReplicaSet", 0, "new", false);
+        assertThat(rollout("ReplicaSet", pod).pending()).hasSize(1);
+
+        pod.getStatus().setPhase("Failed");
+        assertThat(rollout("ReplicaSet", pod).pending()).isEmpty();
+    }
+}
