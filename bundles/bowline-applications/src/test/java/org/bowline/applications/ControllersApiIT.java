@@ -1,13 +1,11 @@
 package org.bowline.applications;
 
-import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.state.Phase;
-import io.fabric8.kubernetes.api.model.Node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
@@ -20,10 +18,12 @@ import org.bowline.api.settings.Settings;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationEvent;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.operation.ApplicationController;
+import org.bowline.applications.state.Phase;
 import org.bowline.applications.status.ApplicationReports;
 import org.bowline.applications.status.PodLogs;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -201,7 +201,8 @@ class ControllersApiIT extends ModuleFixture {
                 """);
 
         start(applications.install(request("1.0.0", "", 10), USER));
-        ClusterState state = SERVER.awaitState(now -> !now.pods().in(shop.namespace()).isEmpty());
+        ClusterState state =
+                SERVER.awaitState(now -> !now.pods().in(shop.namespace()).isEmpty());
         report(state.pods().in(shop.namespace()).iterator().next().getMetadata().getName(), CRASHING);
 
         assertThat(awaitEnd()).contains("did not become ready", "exited with code 3", "removed again");
@@ -243,6 +244,38 @@ class ControllersApiIT extends ModuleFixture {
         assertThat(awaitEnd()).contains("Cancelled", "Rolled back to 1.0.0");
         assertThat(applied()).containsEntry("version", "1.0.0");
         assertThat(releases.of(shop)).noneMatch(Stored::isPending);
+    }
+
+    @Test
+    void theJobOfAFailedHookDoesNotBlockTheCorrectedChart() throws IOException {
+        start(install(""));
+        assertThat(awaitEnd()).isEmpty();
+        content.addPackage("2.0.0", """
+                apiVersion: batch/v1
+                kind: Job
+                metadata:
+                  name: migrate
+                  annotations: {helm.sh/hook: "pre-install, pre-upgrade", helm.sh/hook-delete-policy: hook-succeeded}
+                spec:
+                  backoffLimit: 0
+                  template:
+                    metadata: {labels: {script: {{ .Values.text }}}}
+                    spec: {restartPolicy: Never, containers: [{name: main, image: {{ quote .Values.image }}}]}
+                """);
+        start(upgrade("text: wrong"));
+        report(awaitPodWithScript("wrong"), "phase: Failed");
+        assertThat(awaitEnd()).contains("migrate", "Rolled back to 1.0.0");
+
+        start(upgrade("text: corrected"));
+        report(awaitPodWithScript("corrected"), "phase: Succeeded");
+
+        assertThat(awaitEnd()).isEmpty();
+    }
+
+    private String awaitPodWithScript(String script) {
+        var pods = api.pods().inNamespace(shop.namespace()).withLabel("script", script);
+        eventually(() -> assertThat(pods.list().getItems()).as("%s", lastRun()).isNotEmpty());
+        return pods.list().getItems().get(0).getMetadata().getName();
     }
 
     @Test

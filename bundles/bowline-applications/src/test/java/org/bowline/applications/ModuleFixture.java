@@ -123,6 +123,7 @@ public abstract class ModuleFixture {
         return new TestApiServer(
                 "statefulset-controller",
                 "daemonset-controller",
+                "job-controller",
                 "garbage-collector-controller",
                 "persistentvolume-binder-controller",
                 "persistentvolumeclaim-protection-controller");

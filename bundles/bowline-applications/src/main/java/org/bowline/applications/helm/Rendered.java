@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.MemoryBudget;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlException;
@@ -177,6 +178,15 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
     /** Returns the Deployments, StatefulSets and DaemonSets, except for hooks. */
     public List<Resource> workloads() {
         return resources.stream().filter(Resource::isWorkload).toList();
+    }
+
+    /** Returns the Jobs and Pods that Helm runs as hooks of an action. */
+    public List<ObjectKey> hookRuns(Action action) {
+        return resources.stream()
+                .filter(one -> one.kind().equals("Job") || one.kind().equals("Pod"))
+                .filter(one -> one.hookEvents().stream().anyMatch(action.hookEvents()::contains))
+                .map(Resource::key)
+                .toList();
     }
 
     public List<Resource> ofKind(String kind) {

@@ -1,6 +1,7 @@
 package org.bowline.applications.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Locale;
 
 /** A change to an application. */
@@ -27,5 +28,11 @@ public enum Action {
     /** Returns the name that is used in the API and the audit log, such as {@code install}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the events of the Helm hooks that run before and after this action. */
+    public List<String> hookEvents() {
+        String name = this == UNINSTALL ? "delete" : label();
+        return List.of("pre-" + name, "post-" + name);
     }
 }

@@ -1,20 +1,18 @@
 package org.bowline.applications.operation;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
+import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -36,7 +34,6 @@ import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.volumes.api.Volumes.Volume;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -147,10 +144,11 @@ public final class OperationSteps implements StepAction<Task> {
         unlock(state.revisions(), attempt);
         claims.retain(state.application().claims(), attempt);
         claims.rebind(data.get().claims().keySet(), attempt);
-        for (ChartSecret secret : data.get().restored()) {
+        for (ChartSecret secret : data.get().preparation().secrets()) {
             attempt.check();
             secret.restore(kubernetes.api(), task.release());
         }
+        deleteHooks(task, data.get().preparation().hooks(), attempt);
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
             return Outcome.next(task.at(Phase.VERIFY));
@@ -158,6 +156,10 @@ public final class OperationSteps implements StepAction<Task> {
             rethrowIfTransient(e);
             return Outcome.failed(troubleshooter.explain(task, e.getMessage()));
         }
+    }
+
+    private void deleteHooks(Task task, List<ObjectKey> hooks, StepAttempt attempt) throws IOException {
+        new Workloads(kubernetes.api()).deleteHooks(hooks, ignoringLostPods(task, attempt));
     }
 
     private void runHelm(Task task, OperationData data, StepAttempt attempt) throws IOException {
@@ -228,6 +230,8 @@ public final class OperationSteps implements StepAction<Task> {
         Revision previous = releases.read(stored.get());
         if (request.restoresData()) {
             new Workloads(kubernetes.api()).finishDeletion(previous.rendered().workloads(), attempt);
+        } else {
+            deleteHooks(task, previous.rendered().hookRuns(Action.ROLLBACK), attempt);
         }
         claims.retain(state.application().claims(), attempt);
         claims.rebind(previous.rendered().claims().keySet(), attempt);
@@ -261,6 +265,9 @@ public final class OperationSteps implements StepAction<Task> {
             claims.retain(state.application().claims(), attempt);
         } else {
             claims.retainAll(attempt);
+        }
+        if (readable && request.hooks()) {
+            deleteHooks(task, state.currentRevision(releases).rendered().hookRuns(Action.UNINSTALL), attempt);
         }
         try {
             helm.uninstall(
@@ -351,6 +358,4 @@ public final class OperationSteps implements StepAction<Task> {
             throw failure;
         }
     }
-
-
 }

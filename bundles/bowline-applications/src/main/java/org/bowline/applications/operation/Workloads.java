@@ -1,15 +1,16 @@
 package org.bowline.applications.operation;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import java.net.HttpURLConnection;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.List;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
@@ -49,6 +50,27 @@ record Workloads(KubernetesClient api) {
         }
     }
 
+    /**
+     * Deletes the hooks that an earlier operation has left, and waits until their pods are gone. Helm does that only
+     * for the deletion policy {@code before-hook-creation}, and would otherwise take the old result or fail.
+     */
+    void deleteHooks(List<ObjectKey> hooks, StepAttempt attempt) throws IOException {
+        for (ObjectKey hook : hooks) {
+            if (isHook(hook)) {
+                attempt.check();
+                ApiCalls.run(() -> resource(hook)
+                        .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                        .delete());
+                attempt.await(() -> !isHook(hook));
+            }
+        }
+    }
+
+    private boolean isHook(ObjectKey key) throws IOException {
+        return ApiCalls.get(() -> resource(key).get() instanceof HasMetadata found
+                && found.getMetadata().getAnnotations().containsKey("helm.sh/hook"));
+    }
+
     /** Returns the generation of a workload, or 0 if it does not exist. */
     long generation(ObjectKey key) throws IOException {
         return ApiCalls.get(() -> resource(key).get() instanceof HasMetadata found
@@ -77,6 +99,8 @@ record Workloads(KubernetesClient api) {
             case "Deployment" -> Deployment.class;
             case "StatefulSet" -> StatefulSet.class;
             case "DaemonSet" -> DaemonSet.class;
+            case "Job" -> Job.class;
+            case "Pod" -> Pod.class;
             default -> throw new IllegalArgumentException(key + " is not a workload");
         };
         return api.resources(type).inNamespace(key.namespace()).withName(key.name());

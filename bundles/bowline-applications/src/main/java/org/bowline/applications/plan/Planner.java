@@ -25,6 +25,7 @@ import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
+import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
@@ -36,6 +37,7 @@ import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.OperationData;
+import org.bowline.applications.state.OperationData.Preparation;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.status.StatusMonitor;
@@ -154,7 +156,8 @@ public final class Planner {
                 state.application(),
                 plan.installedClaims(),
                 request(action, state, target, request.timeoutSeconds(), actor),
-                OperationData.of(values, digests, rendered.claims()).withRestored(restored));
+                OperationData.of(values, digests, rendered.claims())
+                        .withPreparation(new Preparation(restored, rendered.hookRuns(action))));
     }
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
@@ -216,6 +219,7 @@ public final class Planner {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }
         SnapshotUse snapshot = planData(plan, state.application(), to, withData);
+        List<ObjectKey> hooks = withData ? List.of() : to.rendered().hookRuns(Action.ROLLBACK);
         return new Planned(
                 plan.build(
                         to.version(),
@@ -230,7 +234,8 @@ public final class Planner {
                         new Target(to.version(), id.orElse(null), null, signed, to.number(), List.of(), snapshot),
                         timeout,
                         actor),
-                OperationData.of(to.values(), Map.of(), to.rendered().claims()));
+                OperationData.of(to.values(), Map.of(), to.rendered().claims())
+                        .withPreparation(new Preparation(List.of(), hooks)));
     }
 
     /** Returns the snapshot that a rollback restores, if any. */

@@ -11,6 +11,7 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
+import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.values.Values;
 import org.bowline.base.json.Json;
@@ -24,7 +25,6 @@ import org.bowline.kubernetes.client.api.ClusterState;
  * @param secrets JSON pointers to the secret values
  * @param digests see {@link Helm.Input#digests}
  * @param claims see {@link Rendered.Resource#claims}
- * @param restored the Secrets to create before Helm runs
  * @param log the last output of the containers that made the operation fail
  */
 public record OperationData(
@@ -32,12 +32,23 @@ public record OperationData(
         Set<String> secrets,
         Map<String, Digest> digests,
         Map<String, String> claims,
-        List<ChartSecret> restored,
+        Preparation preparation,
         List<String> log) {
     private static final PrivateSecrets SECRETS = new PrivateSecrets("operation");
 
+    /**
+     * What is done before Helm runs.
+     *
+     * @param secrets the Secrets to create
+     * @param hooks the Jobs and Pods that Helm will create, and that must therefore not exist
+     */
+    public record Preparation(List<ChartSecret> secrets, List<ObjectKey> hooks) {
+        static final Preparation NONE = new Preparation(List.of(), List.of());
+    }
+
     public static OperationData of(Values values, Map<String, Digest> digests, Map<String, String> claims) {
-        return new OperationData(values.unmasked(), values.secrets().keySet(), digests, claims, List.of(), List.of());
+        return new OperationData(
+                values.unmasked(), values.secrets().keySet(), digests, claims, Preparation.NONE, List.of());
     }
 
     public Values toValues() {
@@ -45,10 +56,10 @@ public record OperationData(
     }
 
     public OperationData withLog(List<String> lines) {
-        return new OperationData(values, secrets, digests, claims, restored, lines);
+        return new OperationData(values, secrets, digests, claims, preparation, lines);
     }
 
-    public OperationData withRestored(List<ChartSecret> next) {
+    public OperationData withPreparation(Preparation next) {
         return new OperationData(values, secrets, digests, claims, next, log);
     }
 
