@@ -41,6 +41,7 @@ import org.bowline.applications.operation.OperationSteps;
 import org.bowline.applications.operation.Troubleshooter;
 import org.bowline.applications.origin.Origins;
 import org.bowline.applications.origin.ValueFiles;
+import org.bowline.applications.plan.ClusterCheck;
 import org.bowline.applications.plan.DataCheck;
 import org.bowline.applications.plan.ImageCheck;
 import org.bowline.applications.plan.Planner;
@@ -165,7 +166,7 @@ public abstract class ModuleFixture {
         Planner planner = new Planner(
                 kubernetes,
                 packages,
-                helm,
+                new ClusterCheck(kubernetes, helm),
                 releases,
                 new ImageCheck(content, content.catalog(), presence),
                 monitor,

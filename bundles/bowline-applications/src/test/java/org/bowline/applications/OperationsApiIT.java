@@ -116,7 +116,7 @@ class OperationsApiIT extends ModuleFixture {
         complete(install(""));
 
         assertThat(runInterrupted(upgrade("mode: rejected")))
-                .contains("99999", "Rolled back to 1.0.0")
+                .contains("missing-namespace", "Rolled back to 1.0.0")
                 .contains(snapshots.snapshots.keySet());
 
         assertThat(applied()).containsEntry("version", "1.0.0");

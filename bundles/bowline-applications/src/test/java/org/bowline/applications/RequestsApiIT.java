@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Commit;
 import org.bowline.api.plan.Approval;
-import org.bowline.api.plan.Plan;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
@@ -65,20 +63,6 @@ class RequestsApiIT extends ModuleFixture {
         assertThat(operations.all()).isEmpty();
         assertThat(api.secrets().inNamespace("kube-system").list().getItems()).isEmpty();
         assertThat(audit.events()).extracting(AuditEvent::action).containsExactly("application.install");
-    }
-
-    @Test
-    void aCustomResourceCanBePlannedOnlyIfTheChartDefinesIt() throws IOException {
-        refusal(ApplicationRefusals.CHART_INVALID, () -> install("mode: custom").plan());
-        String definition =
-                "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {name: queues.example.com}";
-
-        content.addPackage(
-                "1.0.0", new TestTar().file("shop/crds/queue.yaml", definition.getBytes(StandardCharsets.UTF_8)));
-
-        assertThat(install("mode: custom").plan().changes())
-                .extracting(Plan.Change::note)
-                .contains("orders-true", "queues.example.com");
     }
 
     @Test

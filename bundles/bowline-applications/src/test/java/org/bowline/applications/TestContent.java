@@ -79,10 +79,11 @@ public final class TestContent implements Images {
             kind: Service
             metadata:
               name: rejected
+              namespace: missing-namespace
               {{- with .Values.hook }}
               annotations: {helm.sh/hook: {{ . }}}
               {{- end }}
-            spec: {ports: [{port: 99999}]}
+            spec: {ports: [{port: 80}]}
             {{- end }}
             {{- if eq .Values.mode "generating" }}
             {{- $existing := lookup "v1" "Secret" .Release.Namespace "db" }}
@@ -93,12 +94,6 @@ public final class TestContent implements Images {
             data:
               password: {{ dig "data" "password" (randAlphaNum 12 | b64enc) $existing | quote }}
             stringData: {user: shop}
-            {{- end }}
-            {{- if eq .Values.mode "custom" }}
-            ---
-            apiVersion: example.com/v1
-            kind: Queue
-            metadata: {name: orders-{{ .Capabilities.APIVersions.Has "apps/v1" }}}
             {{- end }}
             {{- if eq .Values.mode "migrating" }}
             ---

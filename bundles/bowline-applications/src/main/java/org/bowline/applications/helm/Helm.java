@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,11 @@ import org.bowline.applications.values.Redactor;
 import org.bowline.applications.values.Values;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.process.FileTree;
+import org.bowline.base.yaml.YamlDocuments.Handler;
 import org.bowline.base.yaml.YamlException;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -43,6 +46,7 @@ public final class Helm {
      */
     private static final String APPLY = "--server-side=true --force-conflicts --wait=legacy --wait-for-jobs";
 
+    private static final String TEMPLATE = "template --skip-tests --is-upgrade=";
     private static final String REPLACE = APPLY + " --history-max=" + MAX_HISTORY;
 
     /**
@@ -64,24 +68,32 @@ public final class Helm {
         FileTree.delete(directory);
     }
 
-    /** Renders a chart against the cluster, without changing anything. */
+    /** Renders a chart's templates against the cluster, without changing anything. */
     public Rendered render(Input input, boolean upgrade) throws IOException {
+        return render(TEMPLATE + upgrade, input, null);
+    }
+
+    /**
+     * Like {@link #render}, but the result starts with the objects in the chart's {@code crds} directories.
+     *
+     * @param inspector receives each object, in the same order; it delays other renderings
+     */
+    public Rendered renderWithDefinitions(Input input, boolean upgrade, Handler<ChartObject> inspector)
+            throws IOException {
+        // Helm would otherwise refuse the definitions that exist, because no release owns them.
+        return render(TEMPLATE + upgrade + " --include-crds --take-ownership", input, inspector);
+    }
+
+    private Rendered render(String arguments, Input input, @Nullable Handler<ChartObject> inspector)
+            throws IOException {
         rendering.acquireUninterruptibly();
         try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
-            String arguments = "template --skip-tests" + (upgrade ? " --is-upgrade" : "");
-            byte[] output;
-            try {
-                output = run(arguments + " --dry-run=server", input, RENDER_LIMIT, () -> {}, budget);
-            } catch (HelmException e) {
-                if (!e.getMessage().contains("ensure CRDs are installed first")) {
-                    throw e;
-                }
-                output = renderOffline(arguments, input, e, budget);
+            byte[] output = template(arguments, input, budget);
+            Rendered rendered = Rendered.parse(reader(output), input.release().namespace(), budget);
+            if (inspector != null) {
+                ChartObject.forEach(reader(output), input.release().namespace(), budget, inspector);
             }
-            return Rendered.parse(
-                    new InputStreamReader(new ByteArrayInputStream(output), StandardCharsets.UTF_8),
-                    input.release().namespace(),
-                    budget);
+            return rendered;
         } catch (YamlException e) {
             throw new HelmException("The rendered chart cannot be read: " + e.getMessage());
         } finally {
@@ -89,30 +101,43 @@ public final class Helm {
         }
     }
 
-    /** The server cannot validate a custom resource whose definition is in the chart's own {@code crds} directory. */
-    private byte[] renderOffline(String arguments, Input input, HelmException original, MemoryBudget budget)
-            throws IOException {
+    private static Reader reader(byte[] output) {
+        return new InputStreamReader(new ByteArrayInputStream(output), StandardCharsets.UTF_8);
+    }
+
+    private byte[] template(String arguments, Input input, MemoryBudget budget) throws IOException {
+        try {
+            return run(arguments + " --dry-run=server", input, RENDER_LIMIT, () -> {}, budget);
+        } catch (HelmException e) {
+            if (!e.getMessage().contains("ensure CRDs are installed first")) {
+                throw e;
+            }
+            return renderOffline(arguments, input, budget);
+        }
+    }
+
+    /** Helm cannot render against the server while the definition of a custom resource is missing. */
+    private byte[] renderOffline(String arguments, Input input, MemoryBudget budget) throws IOException {
         KubernetesClient api = kubernetes.api();
         String version = ApiCalls.get(api::getKubernetesVersion).getGitVersion();
         List<String> groups = ApiCalls.get(api::getApiGroups).getGroups().stream()
                 .flatMap(group -> group.getVersions().stream())
                 .map(GroupVersionForDiscovery::getGroupVersion)
                 .toList();
-        byte[] output = run(
-                arguments + " --include-crds --kube-version=" + version + " --api-versions=" + String.join(",", groups),
-                input,
-                RENDER_LIMIT,
-                () -> {},
-                budget);
-        if (!new String(output, StandardCharsets.ISO_8859_1).contains("CustomResourceDefinition")) {
-            throw original;
-        }
-        return output;
+        String capabilities = " --kube-version=" + version + " --api-versions=" + String.join(",", groups);
+        return run(arguments + capabilities, input, RENDER_LIMIT, () -> {}, budget);
     }
 
-    /** Installs a release, and waits for its hooks and until its resources are ready. A failed attempt is replaced. */
+    /**
+     * Installs a release without its {@code crds} directories, and waits for its hooks and until its resources are
+     * ready. A failed attempt is replaced.
+     */
     public void install(Input input, Duration timeout, StepAttempt attempt) throws IOException {
-        run("install --replace --create-namespace " + APPLY + timeout(timeout), input, limit(timeout), attempt);
+        run(
+                "install --replace --create-namespace --skip-crds " + APPLY + timeout(timeout),
+                input,
+                limit(timeout),
+                attempt);
     }
 
     /** Like {@link #install}, but for an existing release. */

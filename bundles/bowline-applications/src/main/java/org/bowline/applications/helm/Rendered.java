@@ -103,6 +103,11 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         return new Rendered(List.copyOf(resources), Set.copyOf(secrets), List.copyOf(kept));
     }
 
+    /** Returns a copy without the first resources. */
+    public Rendered skip(int count) {
+        return new Rendered(resources.subList(count, resources.size()), secrets, chartSecrets);
+    }
+
     /** Returns a copy that also has the passwords of Secrets that the chart will find. */
     public Rendered withPasswordsOf(List<ChartSecret> restored) {
         Set<String> all = new HashSet<>(secrets);
@@ -111,10 +116,10 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
     }
 
     private static Resource resource(JsonNode object, String defaultNamespace, MemoryBudget budget) throws IOException {
-        String kind = object.path("kind").asText();
-        String name = object.at("/metadata/name").asText();
-        String own = object.at("/metadata/namespace").asText("");
-        String namespace = own.isEmpty() ? defaultNamespace : own;
+        ObjectKey key = ObjectKey.of(object, defaultNamespace);
+        String kind = key.kind();
+        String namespace = key.namespace();
+        String name = key.name();
         List<String> images = Manifests.images(object);
         List<String> hookEvents = Manifests.hookEvents(object);
         charge(budget, images);

@@ -43,6 +43,16 @@ public final class ApplicationRefusals {
             400,
             "The chart cannot be rendered",
             "Correct the values, or ask the publisher for a corrected chart.");
+    public static final RefusalType REJECTED = RefusalType.of(
+            "application-rejected",
+            409,
+            "Kubernetes rejects one of the chart's objects",
+            "Correct the values, or ask the publisher for a corrected chart. To change an immutable field, uninstall the application, which keeps its data, and install it again.");
+    public static final RefusalType UNSUPPORTED = RefusalType.of(
+            "application-unsupported",
+            409,
+            "The cluster lacks something that the chart needs",
+            "Change the values so that the chart does not need it, or first install what provides it.");
     public static final RefusalType VALUES_INVALID = RefusalType.of(
             "application-values-invalid", 400, "The values are not valid", "Correct the values and try again.");
     public static final RefusalType IMAGES_MISSING = RefusalType.of(

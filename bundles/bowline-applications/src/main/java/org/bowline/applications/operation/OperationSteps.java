@@ -149,6 +149,8 @@ public final class OperationSteps implements StepAction<Task> {
             secret.restore(kubernetes.api(), task.release());
         }
         deleteHooks(task, data.get().preparation().hooks(), attempt);
+        new Definitions(kubernetes.api(), attempt)
+                .keep(state.currentRevision(releases).rendered());
         try {
             runHelm(task, data.get(), unblocking(task, attempt));
             return Outcome.next(task.at(Phase.VERIFY));
@@ -176,6 +178,8 @@ public final class OperationSteps implements StepAction<Task> {
         }
         byte[] chart = packages.archive(Objects.requireNonNull(request.chart()));
         Helm.Input input = new Helm.Input(task.release(), chart, data.toValues(), data.digests());
+        new Definitions(kubernetes.api(), attempt)
+                .apply(helm, input, request.fallback() > 0, data.preparation().definitions());
         if (request.action() == Action.INSTALL) {
             helm.install(input, request.timeout(), attempt);
         } else {

@@ -1,9 +1,11 @@
 package org.bowline.applications.plan;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +59,10 @@ final class PlanBuilder {
         }
     }
 
+    Action action() {
+        return action;
+    }
+
     Revision from() {
         return from;
     }
@@ -82,6 +88,37 @@ final class PlanBuilder {
     /** See {@link Plan.Builder#include}. */
     void include(Plan other) {
         findings.include(other);
+    }
+
+    /**
+     * Lists the objects in the chart's {@code crds} directories, and returns those to apply. An installation keeps a
+     * definition that has more fields, because another application has probably installed a newer one.
+     *
+     * @param changes what would happen to each definition of the chart, wherever it is
+     */
+    List<ObjectKey> listDefinitions(List<ObjectKey> definitions, Map<ObjectKey, DefinitionChange> changes) {
+        Plan.Builder section = Plan.titled("Definitions").section("Custom resource definitions");
+        List<ObjectKey> applied = new ArrayList<>(definitions);
+        changes.forEach((key, change) -> {
+            String removed = String.join(", ", change.removed());
+            if (change.effect() == DefinitionChange.Effect.UNCHANGED) {
+                applied.remove(key);
+            } else if (!removed.isEmpty() && action == Action.INSTALL && applied.contains(key)) {
+                applied.remove(key);
+                section.warning("The cluster keeps its definition %s, because the chart's lacks %s"
+                        .formatted(key.name(), removed));
+            } else if (removed.isEmpty()) {
+                section.change(key.name(), change.effect().name().toLowerCase(Locale.ROOT));
+            } else {
+                section.change(key.name(), "updated, without " + removed);
+                section.warning("Existing objects of %s lose their values for %s".formatted(key.name(), removed));
+            }
+        });
+        if (!applied.isEmpty()) {
+            section.stays("The definitions in the chart's crds directory stay after a rollback or an uninstallation.");
+        }
+        include(section.build());
+        return applied;
     }
 
     /** Lists volumes with their effect: reused, snapshotted, kept or erased. */
@@ -243,7 +280,15 @@ final class PlanBuilder {
 
     private void compareObjects(Plan.Builder plan, Rendered to) {
         plan.section("Deleted objects");
-        onlyIn(from.rendered(), to).forEach(one -> plan.change("", one.kind() + " " + name(one)));
+        for (Resource object : onlyIn(from.rendered(), to)) {
+            boolean definition = object.kind().equals(ObjectKey.DEFINITION);
+            if (definition && action != Action.UNINSTALL) {
+                plan.stays("The definition " + object.name() + " and its objects are kept.");
+            } else {
+                String note = definition ? "with its objects in all namespaces, unless the chart keeps it" : "";
+                plan.change("", object.kind() + " " + name(object), note);
+            }
+        }
         // The names of new objects are only notes, because a chart may generate them randomly in each rendering.
         Map<String, List<String>> namesByKind = onlyIn(to, from.rendered()).stream()
                 .collect(Collectors.groupingBy(

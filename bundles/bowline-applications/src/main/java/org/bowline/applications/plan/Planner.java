@@ -24,7 +24,6 @@ import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
-import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
@@ -59,7 +58,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class Planner {
     private final KubernetesAccess kubernetes;
     private final Packages packages;
-    private final Helm helm;
+    private final ClusterCheck cluster;
     private final Releases releases;
     private final ImageCheck images;
     private final StatusMonitor monitor;
@@ -85,7 +84,7 @@ public final class Planner {
     public Planner(
             @Reference KubernetesAccess kubernetes,
             @Reference Packages packages,
-            @Reference Helm helm,
+            @Reference ClusterCheck cluster,
             @Reference Releases releases,
             @Reference ImageCheck images,
             @Reference StatusMonitor monitor,
@@ -93,7 +92,7 @@ public final class Planner {
             @Reference DataCheck data) {
         this.kubernetes = kubernetes;
         this.packages = packages;
-        this.helm = helm;
+        this.cluster = cluster;
         this.releases = releases;
         this.images = images;
         this.monitor = monitor;
@@ -130,10 +129,12 @@ public final class Planner {
         ChartFiles files = packages.files(source, budget);
         Values values = values(state, SchemaSecrets.of(files.schema(), budget), request, budget);
         boolean upgrade = state.deployed() > 0;
-        Rendered tagged = render(new Helm.Input(release, files.archive(), values, Map.of()), upgrade);
+        Rendered tagged = cluster.render(new Helm.Input(release, files.archive(), values, Map.of()), upgrade);
         Map<String, Digest> digests = images.resolve(source, tagged.images());
-        Rendered rendered =
-                digests.isEmpty() ? tagged : render(new Helm.Input(release, files.archive(), values, digests), upgrade);
+        Helm.Input pinned = new Helm.Input(release, files.archive(), values, digests);
+        ClusterCheck.Checked checked =
+                cluster.dryRun(plan, pinned, upgrade, tagged.resources().size());
+        Rendered rendered = checked.rendered();
         List<String> unsigned = trusted ? images.unsigned(source, rendered.images()) : List.of();
         if (!unsigned.isEmpty()) {
             reportUnsigned(plan, "The signature does not cover " + String.join(", ", unsigned));
@@ -157,7 +158,7 @@ public final class Planner {
                 plan.installedClaims(),
                 request(action, state, target, request.timeoutSeconds(), actor),
                 OperationData.of(values, digests, rendered.claims())
-                        .withPreparation(new Preparation(restored, rendered.hookRuns(action))));
+                        .withPreparation(new Preparation(restored, rendered.hookRuns(action), checked.definitions())));
     }
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
@@ -181,19 +182,6 @@ public final class Planner {
                         schema.generated().stream().filter(pointer -> !merged.has(pointer)),
                         request.generate().orElse(List.of()).stream())
                 .toList());
-    }
-
-    private Rendered render(Helm.Input input, boolean upgrade) throws IOException {
-        try {
-            return helm.render(input, upgrade);
-        } catch (HelmException e) {
-            if (e.isTransient()) {
-                throw e;
-            }
-            boolean schema = e.getMessage().contains("values don't meet the specifications");
-            throw new RefusedException(
-                    schema ? ApplicationRefusals.VALUES_INVALID : ApplicationRefusals.CHART_INVALID, e.getMessage(), e);
-        }
     }
 
     /** Plans a rollback to the given revision, or else to the previous successful one. */
@@ -235,7 +223,7 @@ public final class Planner {
                         timeout,
                         actor),
                 OperationData.of(to.values(), Map.of(), to.rendered().claims())
-                        .withPreparation(new Preparation(List.of(), hooks)));
+                        .withPreparation(new Preparation(List.of(), hooks, List.of())));
     }
 
     /** Returns the snapshot that a rollback restores, if any. */

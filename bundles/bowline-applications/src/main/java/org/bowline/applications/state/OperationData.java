@@ -41,9 +41,10 @@ public record OperationData(
      *
      * @param secrets the Secrets to create
      * @param hooks the Jobs and Pods that Helm will create, and that must therefore not exist
+     * @param definitions the objects in the chart's {@code crds} directories to apply
      */
-    public record Preparation(List<ChartSecret> secrets, List<ObjectKey> hooks) {
-        static final Preparation NONE = new Preparation(List.of(), List.of());
+    public record Preparation(List<ChartSecret> secrets, List<ObjectKey> hooks, List<ObjectKey> definitions) {
+        static final Preparation NONE = new Preparation(List.of(), List.of(), List.of());
     }
 
     public static OperationData of(Values values, Map<String, Digest> digests, Map<String, String> claims) {

@@ -48,14 +48,18 @@ public final class Manifests {
     public static void forEachObject(Reader yaml, MemoryBudget budget, YamlDocuments.Handler<JsonNode> handler)
             throws IOException {
         forEachDocument(yaml, budget, document -> {
-            if (document.path("kind").asText().endsWith("List") && document.has("items")) {
-                for (JsonNode item : document.path("items")) {
-                    handler.accept(item);
-                }
-            } else if (document.has("kind")) {
-                handler.accept(document);
+            for (JsonNode object : objects(document)) {
+                handler.accept(object);
             }
         });
+    }
+
+    /** Returns the document if it is a Kubernetes object, or its items if it is a List. */
+    public static List<JsonNode> objects(JsonNode document) {
+        if (document.path("kind").asText().endsWith("List") && document.has("items")) {
+            return document.path("items").valueStream().toList();
+        }
+        return document.has("kind") ? List.of(document) : List.of();
     }
 
     /** Returns the pod specification of a built-in kind of object, or a missing node if it has none. */

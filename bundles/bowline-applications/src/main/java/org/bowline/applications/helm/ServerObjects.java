@@ -1,0 +1,161 @@
+package org.bowline.applications.helm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.bowline.api.MemoryBudget;
+import org.bowline.base.json.Json;
+
+/**
+ * Reads and applies objects of any kind. fabric8's generic client would parse their YAML itself, and not like Helm.
+ *
+ * <p>Not thread-safe. Remembers which kinds exist, so use an instance for one plan or step. Calls block on the API
+ * server, and throw only if it does not respond or the budget is exhausted.
+ */
+public final class ServerObjects {
+    private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][-a-z0-9.]*/)?[a-z0-9][-a-z0-9]*");
+    private static final String APPLY = "?fieldManager=helm&force=true"; // as Helm does
+
+    /**
+     * The server's response.
+     *
+     * @param status the HTTP status; 404 also if the kind does not exist
+     * @param body the object, or a Status
+     */
+    public record Reply(int status, JsonNode body) {
+        private static final Reply NOT_FOUND = new Reply(HttpURLConnection.HTTP_NOT_FOUND, MissingNode.getInstance());
+
+        public boolean succeeded() {
+            return status < HttpURLConnection.HTTP_MULT_CHOICE;
+        }
+
+        public boolean isNotFound() {
+            return status == HttpURLConnection.HTTP_NOT_FOUND;
+        }
+
+        /** Returns why the request failed. The text may quote secret values. */
+        public String message() {
+            return body.path("message").asText("status " + status);
+        }
+    }
+
+    private record Kind(String path, boolean namespaced) {}
+
+    private final KubernetesClient api;
+    private final Map<String, Map<String, Kind>> kindsByVersion = new HashMap<>();
+
+    public ServerObjects(KubernetesClient api) {
+        this.api = api;
+    }
+
+    /** Returns whether the cluster has the kind. That is also false while the server of an aggregated API is down. */
+    public boolean serves(String apiVersion, String kind) throws IOException {
+        return kinds(apiVersion).containsKey(kind);
+    }
+
+    /** @param budget is charged for the result */
+    public Reply get(String apiVersion, ObjectKey key, MemoryBudget budget) throws IOException {
+        Optional<String> path = path(apiVersion, key);
+        return path.isEmpty() ? Reply.NOT_FOUND : send(request(path.get()), budget);
+    }
+
+    /** Creates or updates an object with server-side apply. */
+    public Reply apply(ChartObject object, MemoryBudget budget) throws IOException {
+        return apply(object, APPLY, budget);
+    }
+
+    /** Returns what {@link #apply} would, without changing anything. */
+    public Reply dryRun(ChartObject object, MemoryBudget budget) throws IOException {
+        return apply(object, APPLY + "&dryRun=All", budget);
+    }
+
+    private Reply apply(ChartObject object, String query, MemoryBudget budget) throws IOException {
+        Optional<String> path = path(object.apiVersion(), object.key());
+        return path.isEmpty()
+                ? Reply.NOT_FOUND
+                : send(request(path.get() + query).patch("application/apply-patch+yaml", object.text()), budget);
+    }
+
+    /** Changes an object with a JSON merge patch. */
+    public Reply patch(String apiVersion, ObjectKey key, String patch, MemoryBudget budget) throws IOException {
+        Optional<String> path = path(apiVersion, key);
+        return path.isEmpty()
+                ? Reply.NOT_FOUND
+                : send(request(path.get()).patch("application/merge-patch+json", patch), budget);
+    }
+
+    /** With an empty name, this is the path of the list. */
+    private Optional<String> path(String apiVersion, ObjectKey key) throws IOException {
+        return Optional.ofNullable(kinds(apiVersion).get(key.kind()))
+                .map(kind -> root(apiVersion)
+                        + (kind.namespaced() ? "/namespaces/" + encode(key.namespace()) : "")
+                        + "/" + kind.path() + "/" + encode(key.name()));
+    }
+
+    private static String root(String apiVersion) {
+        return (apiVersion.contains("/") ? "apis/" : "api/") + apiVersion;
+    }
+
+    private static String encode(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private Map<String, Kind> kinds(String apiVersion) throws IOException {
+        Map<String, Kind> kinds = kindsByVersion.get(apiVersion);
+        if (kinds == null) {
+            kinds = API_VERSION.matcher(apiVersion).matches() ? discover(apiVersion) : Map.of();
+            kindsByVersion.put(apiVersion, kinds);
+        }
+        return kinds;
+    }
+
+    private Map<String, Kind> discover(String apiVersion) throws IOException {
+        Map<String, Kind> kinds = new HashMap<>();
+        try (MemoryBudget budget = MemoryBudget.open("The kinds of " + apiVersion)) {
+            for (JsonNode resource :
+                    send(request(root(apiVersion)), budget).body().path("resources")) {
+                String name = resource.path("name").asText();
+                if (!name.contains("/")) { // not a subresource
+                    kinds.put(
+                            resource.path("kind").asText(),
+                            new Kind(name, resource.path("namespaced").asBoolean()));
+                }
+            }
+        }
+        return kinds;
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return api.getHttpClient()
+                .newHttpRequestBuilder()
+                .uri(api.getMasterUrl() + path)
+                .timeout(api.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS);
+    }
+
+    private Reply send(HttpRequest.Builder request, MemoryBudget budget) throws IOException {
+        try {
+            HttpResponse<byte[]> response =
+                    api.getHttpClient().sendAsync(request.build(), byte[].class).get();
+            boolean json = String.valueOf(response.header("Content-Type")).startsWith("application/json");
+            return new Reply(response.code(), json ? Json.tree(response.body(), budget) : MissingNode.getInstance());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the Kubernetes API server");
+        } catch (ExecutionException e) {
+            throw new IOException("the Kubernetes API server does not respond", e.getCause());
+        }
+    }
+}

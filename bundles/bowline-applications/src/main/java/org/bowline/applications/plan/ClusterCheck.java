@@ -1,0 +1,83 @@
+package org.bowline.applications.plan;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.applications.helm.Helm;
+import org.bowline.applications.helm.HelmException;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.applications.helm.Revision;
+import org.bowline.applications.helm.ServerObjects;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/** Finds out whether a chart can work on this cluster. Thread-safe. Calls block on Helm and the API server. */
+@Component(service = ClusterCheck.class)
+public final class ClusterCheck {
+    private final KubernetesAccess kubernetes;
+    private final Helm helm;
+
+    /**
+     * @param rendered the templates
+     * @param definitions the objects in the chart's {@code crds} directories that must be applied before Helm runs
+     */
+    record Checked(Rendered rendered, List<ObjectKey> definitions) {}
+
+    @Activate
+    public ClusterCheck(@Reference KubernetesAccess kubernetes, @Reference Helm helm) {
+        this.kubernetes = kubernetes;
+        this.helm = helm;
+    }
+
+    /** See {@link Helm#render}. */
+    Rendered render(Helm.Input input, boolean upgrade) throws IOException {
+        try {
+            return helm.render(input, upgrade);
+        } catch (HelmException e) {
+            throw refusal(e);
+        }
+    }
+
+    /**
+     * Renders a chart with its definitions, submits all objects as a dry run, and adds the findings to the plan.
+     *
+     * @param templates the number of objects that {@link #render} has returned
+     */
+    Checked dryRun(PlanBuilder plan, Helm.Input input, boolean upgrade, int templates) throws IOException {
+        Optional<String> newNamespace = Optional.of(input.release().namespace());
+        if (kubernetes.state().namespaces().get(input.release().namespace()).isPresent()) {
+            newNamespace = Optional.empty();
+        }
+        DryRun dryRun = new DryRun(new ServerObjects(kubernetes.api()), plan.action(), newNamespace);
+        Rendered all;
+        try {
+            all = helm.renderWithDefinitions(input, upgrade, dryRun);
+        } catch (HelmException e) {
+            throw refusal(e);
+        }
+        int count = Math.max(0, all.resources().size() - templates);
+        List<ObjectKey> definitions =
+                all.resources().stream().limit(count).map(Resource::key).toList();
+        List<ObjectKey> applied = plan.listDefinitions(definitions, dryRun.definitions());
+        Checked checked = new Checked(all.skip(count), applied);
+        dryRun.report(plan, new Revision(0, "", "", "", "", input.values(), checked.rendered()), applied);
+        return checked;
+    }
+
+    private static IOException refusal(HelmException failure) {
+        if (failure.isTransient()) {
+            return failure;
+        }
+        boolean schema = failure.getMessage().contains("values don't meet the specifications");
+        return new RefusedException(
+                schema ? ApplicationRefusals.VALUES_INVALID : ApplicationRefusals.CHART_INVALID,
+                failure.getMessage(),
+                failure);
+    }
+}

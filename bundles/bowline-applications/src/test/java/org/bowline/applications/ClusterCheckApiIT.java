@@ -1,0 +1,155 @@
+package org.bowline.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.bowline.api.plan.Plan;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.testkit.TestTar;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests what a plan learns from the API server, and what happens to a chart's definitions. */
+@Timeout(300)
+class ClusterCheckApiIT extends ModuleFixture {
+    @RegisterExtension
+    static final TestApiServer SERVER = serverWithControllers();
+
+    private static final String SIZE = "size: {type: integer}";
+    private static final String SIZE_AND_COLOUR = SIZE + ", colour: {type: string}";
+
+    ClusterCheckApiIT() {
+        super(SERVER);
+    }
+
+    /** Each test has its own API group, because the server forgets a deleted definition only later. */
+    private String apiGroup() {
+        return shop.namespace() + ".example.com";
+    }
+
+    private String definition(String fields) {
+        return """
+                # Source: upstream/templates/definitions.yaml
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: queues.%1$s}
+                spec:
+                  group: %1$s
+                  scope: Namespaced
+                  names: {kind: Queue, plural: queues}
+                  versions:
+                    - name: v1
+                      served: true
+                      storage: true
+                      schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {%2$s}}}}}
+                """.formatted(apiGroup(), fields);
+    }
+
+    private String queue(String spec) {
+        return "apiVersion: %s/v1\nkind: Queue\nmetadata: {name: orders}\nspec: {%s}".formatted(apiGroup(), spec);
+    }
+
+    private void addPackage(String version, String definition, String template) throws IOException {
+        content.addPackage(
+                version,
+                new TestTar()
+                        .file("shop/crds/queue.yaml", definition.getBytes(StandardCharsets.UTF_8))
+                        .file("shop/templates/queue.yaml", template.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private @Nullable String liveDefinition() {
+        return api.raw("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/queues." + apiGroup());
+    }
+
+    private List<String> definitionChanges(Plan plan) {
+        return plan.changes().stream()
+                .filter(change -> change.subject().equals("queues." + apiGroup()))
+                .map(Plan.Change::what)
+                .toList();
+    }
+
+    @Test
+    void definitionsAreListedAndUpgradedAndOutliveTheApplication() throws IOException {
+        addPackage("1.0.0", definition(SIZE), queue("size: 1"));
+        addPackage("2.0.0", definition(SIZE_AND_COLOUR), queue("colour: red"));
+
+        Applications.Proposal installation = install("");
+        assertThat(definitionChanges(installation.plan())).containsExactly("created");
+        assertThat(liveDefinition()).isNull();
+        complete(installation);
+
+        Applications.Proposal upgrade = upgrade("");
+        assertThat(definitionChanges(upgrade.plan())).containsExactly("updated");
+        complete(upgrade);
+        assertThat(api.raw("/apis/" + apiGroup() + "/v1/queues")).contains("\"colour\":\"red\"");
+
+        Plan downgrade =
+                applications.upgrade(shop, request("1.0.0", "", 120), USER).plan();
+        assertThat(downgrade.warnings()).anyMatch(text -> text.contains("lose") && text.contains("v1.spec.colour"));
+
+        complete(uninstall());
+        complete(install(""));
+        assertThat(liveDefinition()).contains("colour");
+    }
+
+    @Test
+    void aDefinitionThatLeavesTheTemplatesIsKept() throws IOException {
+        content.addPackage("1.0.0", definition(SIZE));
+        complete(install(""));
+
+        complete(upgrade(""));
+
+        assertThat(liveDefinition()).isNotNull().doesNotContain("deletionTimestamp");
+    }
+
+    @Test
+    void aCustomResourceIsRefusedUnlessItsDefinitionIsInstalledFirst() throws IOException {
+        content.addPackage("1.0.0", definition(SIZE) + "---\n" + queue("size: 1"));
+
+        assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install(""))))
+                .contains("Queue orders");
+    }
+
+    @Test
+    void invalidObjectsAreRefusedWithoutSecretsAlthoughTheirNamespaceIsNew() throws IOException {
+        shop = new ReleaseName("new", "shop");
+        content.addPackage("1.0.0", """
+                apiVersion: v1
+                kind: Service
+                metadata: {name: web, namespace: {{ quote .Release.Namespace }}}
+                spec: {ports: [{port: 99999, name: {{ quote .Values.password }}}]}
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: misspelt}
+                dta: {}
+                """);
+
+        Plan plan = install("password: Hunter_22").plan();
+
+        assertThat(plan.missing()).hasSize(2).allMatch(one -> one.reason().is(ApplicationRefusals.REJECTED));
+        assertThat(plan.missing().toString()).contains("99999", "dta").doesNotContain("Hunter_22", "kube-public");
+        assertThat(api.namespaces().withName("new").get()).isNull();
+    }
+
+    @Test
+    void aChangeOfAnImmutableFieldIsRefusedUnlessAHookMayPrepareIt() throws IOException {
+        String template = "{apiVersion: v1, kind: ConfigMap, metadata: {name: fixed}, immutable: true, data: {a: %s}}";
+        content.addPackage("1.0.0", "# first\n" + template.formatted("b"));
+        content.addPackage("2.0.0", "# second\n" + template.formatted("c"));
+        complete(install(""));
+
+        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+                .contains("fixed", "immutable");
+
+        Plan withHook = upgrade("mode: migrating").plan();
+        assertThat(withHook.refused()).isEmpty();
+        assertThat(withHook.warnings()).anyMatch(text -> text.contains("immutable"));
+    }
+}
