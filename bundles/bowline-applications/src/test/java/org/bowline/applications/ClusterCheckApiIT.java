@@ -2,6 +2,7 @@ package org.bowline.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -151,5 +152,38 @@ class ClusterCheckApiIT extends ModuleFixture {
         Plan withHook = upgrade("mode: migrating").plan();
         assertThat(withHook.refused()).isEmpty();
         assertThat(withHook.warnings()).anyMatch(text -> text.contains("immutable"));
+    }
+
+    @Test
+    void aPlanNamesWhatTheClusterLacks() throws IOException {
+        String balancer =
+                "{apiVersion: v1, kind: Service, metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}]}}";
+        api.resource(Fixtures.object(Service.class, balancer.formatted("first, namespace: default")))
+                .create();
+        SERVER.awaitState(state -> state.services().get("default", "first").isPresent());
+        content.addPackage("1.0.0", """
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: scaler}
+                spec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: db}}
+                ---
+                apiVersion: networking.k8s.io/v1
+                kind: Ingress
+                metadata: {name: site}
+                spec: {defaultBackend: {service: {name: web, port: {number: 80}}}}
+                ---
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: elsewhere, namespace: default}
+                ---
+                """ + balancer.formatted("web"));
+
+        Plan plan = install("").plan();
+
+        assertThat(plan.missing()).singleElement().asString().contains("80/TCP", "default/first");
+        assertThat(plan.warnings())
+                .satisfiesExactlyInAnyOrder(
+                        warning -> assertThat(warning).contains("scaler", "metrics"),
+                        warning -> assertThat(warning).contains("site", "ingress controller"));
     }
 }

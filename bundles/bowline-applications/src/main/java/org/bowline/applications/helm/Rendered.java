@@ -20,6 +20,8 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
+import org.bowline.base.application.Requirement;
+import org.bowline.base.application.Requirements;
 import org.bowline.base.yaml.YamlException;
 
 /**
@@ -61,7 +63,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             boolean unprobed,
             int template,
             List<String> images,
-            Map<String, String> claims) {
+            Map<String, String> claims,
+            List<Requirement> requirements) {
         public boolean hook() {
             return !hookEvents.isEmpty();
         }
@@ -124,6 +127,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         List<String> hookEvents = Manifests.hookEvents(object);
         charge(budget, images);
         charge(budget, hookEvents);
+        List<Requirement> requirements = Requirements.of(object, defaultNamespace);
+        charge(budget, requirements.stream().map(Requirement::value).toList());
         charge(budget, List.of(kind, namespace, name));
         Map<String, String> claims = new HashMap<>();
         if (kind.equals("PersistentVolumeClaim")) {
@@ -145,7 +150,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
                         .anyMatch(container -> !container.hasNonNull("readinessProbe")),
                 object.at("/spec/template").hashCode(),
                 images,
-                claims);
+                claims,
+                requirements);
     }
 
     private static void addClaim(String name, JsonNode claim, Map<String, String> claims, MemoryBudget budget)

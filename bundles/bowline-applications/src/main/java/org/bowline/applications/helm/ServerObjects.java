@@ -72,6 +72,18 @@ public final class ServerObjects {
         return path.isEmpty() ? Reply.NOT_FOUND : send(request(path.get()), budget);
     }
 
+    /** With an empty name, returns whether there is any object of the kind. Also throws if the server fails. */
+    public boolean exists(String apiVersion, ObjectKey key) throws IOException {
+        try (MemoryBudget budget = MemoryBudget.open("The " + key.kind())) {
+            Reply reply = get(apiVersion, key, budget);
+            if (reply.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                throw new IOException("Cannot read the " + key + ": " + reply.message());
+            }
+            return reply.succeeded()
+                    && !(key.name().isEmpty() && reply.body().path("items").isEmpty());
+        }
+    }
+
     /** Creates or updates an object with server-side apply. */
     public Reply apply(ChartObject object, MemoryBudget budget) throws IOException {
         return apply(object, APPLY, budget);

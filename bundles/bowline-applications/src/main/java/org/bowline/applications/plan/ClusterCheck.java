@@ -1,5 +1,6 @@
 package org.bowline.applications.plan;
 
+import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -68,6 +70,24 @@ public final class ClusterCheck {
         Checked checked = new Checked(all.skip(count), applied);
         dryRun.report(plan, new Revision(0, "", "", "", "", input.values(), checked.rendered()), applied);
         return checked;
+    }
+
+    /** Adds to the plan what the next revision needs and the cluster lacks. */
+    void checkRequirements(PlanBuilder plan, Rendered next) throws IOException {
+        ClusterState state = kubernetes.state();
+        List<Service> others = state.services().all().stream()
+                .filter(service ->
+                        !declares(next, service) && !declares(plan.from().rendered(), service))
+                .toList();
+        ServerObjects server = new ServerObjects(kubernetes.api());
+        new RequirementCheck(state, server::exists, kubernetes.loadBalancerPorts(others)).check(plan, next);
+    }
+
+    private static boolean declares(Rendered chart, Service service) {
+        return chart.declares(new ObjectKey(
+                "Service",
+                service.getMetadata().getNamespace(),
+                service.getMetadata().getName()));
     }
 
     private static IOException refusal(HelmException failure) {

@@ -302,6 +302,7 @@ public final class Planner {
             plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
         images.check(plan, to.rendered().images(), kubernetes.nodes(), occupied);
+        cluster.checkRequirements(plan, to.rendered());
         data.check(plan, state, to, kubernetes.nodes());
     }
 

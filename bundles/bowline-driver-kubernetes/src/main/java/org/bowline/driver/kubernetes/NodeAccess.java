@@ -1,13 +1,19 @@
 package org.bowline.driver.kubernetes;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.identity.Host;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
@@ -18,10 +24,12 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 public final class NodeAccess implements KubernetesAccess {
     private final KubernetesDriver driver;
+    private final Host host;
 
     @Activate
-    public NodeAccess(@Reference KubernetesDriver driver) {
+    public NodeAccess(@Reference KubernetesDriver driver, @Reference Host host) {
         this.driver = driver;
+        this.host = host;
     }
 
     @Override
@@ -57,6 +65,12 @@ public final class NodeAccess implements KubernetesAccess {
     @Override
     public List<Node> nodes() throws IOException {
         return driver.controlPlane().nodes();
+    }
+
+    @Override
+    public Map<String, String> loadBalancerPorts(Collection<Service> services) throws IOException {
+        return LoadBalancers.of(driver.controlPlane().spec(), List.of(), host.facts())
+                .portOwners(services);
     }
 
     @Override

@@ -1,9 +1,12 @@
 package org.bowline.volumes.control;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bowline.api.Refusal;
@@ -66,6 +69,11 @@ record NodelessAccess(NodelessSite site, NodelessHost self, BooleanSupplier aliv
     public Subscription watch(Runnable changed) {
         List<Subscription> watches = List.of(site.server.watch(changed), self.group.watch(changed));
         return () -> watches.forEach(Subscription::close);
+    }
+
+    @Override
+    public Map<String, String> loadBalancerPorts(Collection<Service> services) {
+        throw new UnsupportedOperationException("There is no load balancer");
     }
 
     @Override

@@ -1,9 +1,12 @@
 package org.bowline.volumes.control;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -96,6 +99,11 @@ final class TestDriver {
                             !lost.contains(agent.id),
                             true))
                     .toList();
+        }
+
+        @Override
+        public Map<String, String> loadBalancerPorts(Collection<Service> services) {
+            throw new UnsupportedOperationException("There is no load balancer");
         }
 
         @Override

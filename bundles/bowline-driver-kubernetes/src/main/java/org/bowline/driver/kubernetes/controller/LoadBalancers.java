@@ -49,7 +49,8 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
         }
     }
 
-    static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) {
+    /** @param lost the nodes whose addresses are left out */
+    public static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) {
         Set<Integer> reserved = new HashSet<>(KUBERNETES_PORTS);
         reserved.add(host.uiPort());
         host.endpoints().forEach(endpoint -> reserved.add(endpoint.port()));
@@ -92,8 +93,19 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
                 .toList();
     }
 
+    /** Returns who would have each port, such as {@code 80/TCP}, if there were only these Services. */
+    public Map<String, String> portOwners(Collection<Service> services) {
+        Map<String, String> owners = new HashMap<>();
+        allocate(services, owners);
+        return owners;
+    }
+
     /** Allocates the ports, first to the Services that have an address, and then to the oldest. */
     List<Allocation> allocate(Collection<Service> services) {
+        return allocate(services, new HashMap<>());
+    }
+
+    private List<Allocation> allocate(Collection<Service> services, Map<String, String> owners) {
         Comparator<Service> priority = Comparator.comparing(
                         (Service service) -> addressesOf(service).isEmpty())
                 .thenComparing(service -> service.getMetadata().getCreationTimestamp())
@@ -102,7 +114,6 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
                 .filter(LoadBalancers::isManaged)
                 .sorted(priority)
                 .toList();
-        Map<String, String> owners = new HashMap<>();
         reservedPorts.forEach(port -> owners.put(port + "/TCP", "the hosts"));
         List<Allocation> allocations = new ArrayList<>();
         for (Service service : managed) {

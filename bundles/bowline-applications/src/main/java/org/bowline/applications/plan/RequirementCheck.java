@@ -1,0 +1,152 @@
+package org.bowline.applications.plan;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.base.application.Requirement;
+import org.bowline.base.application.Requirement.Type;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ClusterState;
+
+/**
+ * Compares what a revision needs with what the cluster has. It only warns about what the application may work without,
+ * what a hook or an operator may still create, and what the installed revision lacks too. Not thread-safe; use it for
+ * one plan.
+ */
+final class RequirementCheck {
+    private static final int MAX_FINDINGS = 20;
+
+    /** @param consequence a clause that follows the description of the requirement */
+    private record Shortfall(String consequence, boolean fatal) {
+        static Optional<Shortfall> unless(boolean met, String consequence) {
+            return met ? Optional.empty() : Optional.of(new Shortfall(consequence, false));
+        }
+    }
+
+    /** Asks the API server, because the cache lacks most kinds that a requirement may name. */
+    interface Lookup {
+        /** With an empty name, returns whether there is any object of the kind. */
+        boolean exists(String apiVersion, ObjectKey key) throws IOException;
+    }
+
+    private final ClusterState cluster;
+    private final Lookup objects;
+    private final Map<String, String> portOwners;
+
+    /** @param portOwners see {@link KubernetesAccess#loadBalancerPorts}; without the application's own Services */
+    RequirementCheck(ClusterState cluster, Lookup objects, Map<String, String> portOwners) {
+        this.cluster = cluster;
+        this.objects = objects;
+        this.portOwners = new HashMap<>(portOwners);
+    }
+
+    /** Blocks as the lookup does. */
+    void check(PlanBuilder plan, Rendered next) throws IOException {
+        Set<Requirement> installed = new HashSet<>();
+        plan.from().rendered().resources().forEach(resource -> installed.addAll(resource.requirements()));
+        Set<List<Object>> checked = new HashSet<>();
+        int warnings = 0;
+        for (Resource resource : next.resources()) {
+            for (Requirement requirement : resource.requirements()) {
+                boolean exclusive = requirement.type() == Type.LOAD_BALANCER_PORT;
+                boolean repeated = !checked.add(List.of(resource.namespace(), requirement)) && !exclusive;
+                if (repeated
+                        || next.resources().stream().anyMatch(one -> requirement.isMetBy(one.kind(), one.name()))) {
+                    continue;
+                }
+                Shortfall shortfall = shortfall(resource, requirement).orElse(null);
+                if (shortfall == null) {
+                    continue;
+                }
+                String text = "The %s %s needs %s, %s"
+                        .formatted(resource.kind(), resource.name(), requirement.describe(), shortfall.consequence());
+                if (shortfall.fatal() && !installed.contains(requirement)) {
+                    plan.refuse(ApplicationRefusals.UNSUPPORTED, text);
+                } else if (++warnings <= MAX_FINDINGS) {
+                    plan.warn(text);
+                }
+            }
+        }
+        if (warnings > MAX_FINDINGS) {
+            plan.warn("The cluster lacks " + (warnings - MAX_FINDINGS) + " more things that the chart needs");
+        }
+    }
+
+    private Optional<Shortfall> shortfall(Resource resource, Requirement requirement) throws IOException {
+        String value = requirement.value();
+        return switch (requirement.type()) {
+            case STORAGE_CLASS -> storageClass(value);
+            case LOAD_BALANCER_PORT -> takePort(resource, value);
+            case INGRESS_CLASS ->
+                Shortfall.unless(exists(resource, requirement), "which the cluster lacks, so it gets no traffic");
+            case METRICS ->
+                Shortfall.unless(exists(resource, requirement), "which the cluster lacks, so it does not scale");
+            case PRIORITY_CLASS, RUNTIME_CLASS, NAMESPACE, SERVICE_ACCOUNT, SECRET, CONFIG_MAP, CLAIM ->
+                Shortfall.unless(
+                        exists(resource, requirement),
+                        "which does not exist. Create it first, unless a hook or an operator does");
+            case NODE_LABEL -> Shortfall.unless(anyNode(node -> hasLabel(node, value)), "but there is none");
+            case NODE_RESOURCE ->
+                Shortfall.unless(anyNode(node -> hasResource(node, value)), "but no node has that much");
+            case SEPARATE_NODES ->
+                Shortfall.unless(
+                        cluster.nodes().all().size() >= Integer.parseInt(value),
+                        "but the cluster has " + cluster.nodes().all().size());
+            case LOAD_BALANCER_CLASS -> Shortfall.unless(false, "which Bowline does not provide");
+            case VOLUME_FEATURE -> Shortfall.unless(false, "which Bowline's local volumes do not");
+            case HOST_PORT, NETWORK_POLICY -> Shortfall.unless(false, "but Bowline's network ignores it");
+        };
+    }
+
+    private boolean exists(Resource resource, Requirement requirement) throws IOException {
+        Type type = requirement.type();
+        return objects.exists(type.apiVersion(), new ObjectKey(type.kind(), resource.namespace(), requirement.value()));
+    }
+
+    /** A class that has no object still matches the volumes that an administrator has created for it. */
+    private Optional<Shortfall> storageClass(String name) {
+        boolean hasVolume = cluster.volumes().all().stream()
+                .anyMatch(volume ->
+                        name.equals(Objects.requireNonNullElse(volume.getSpec().getStorageClassName(), "")));
+        if (hasVolume || cluster.storageClasses().get(name).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Shortfall("which the cluster lacks. Leave the class unset to get a local volume", true));
+    }
+
+    private Optional<Shortfall> takePort(Resource service, String port) {
+        String owner = portOwners.putIfAbsent(port, "the chart's Service " + service.name());
+        return Optional.ofNullable(owner).map(other -> new Shortfall("which is already used by " + other, true));
+    }
+
+    private boolean anyNode(Predicate<Node> suitable) {
+        return cluster.nodes().all().stream().anyMatch(suitable);
+    }
+
+    private static boolean hasLabel(Node node, String label) {
+        String[] parts = label.split("=", 2);
+        return parts[1].equals(node.getMetadata().getLabels().get(parts[0]));
+    }
+
+    private static boolean hasResource(Node node, String request) {
+        String[] parts = request.split("=", 2);
+        Quantity allocatable = node.getStatus().getAllocatable().getOrDefault(parts[0], new Quantity("0"));
+        try {
+            return allocatable.compareTo(new Quantity(parts[1])) >= 0;
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            return true; // the dry run reports an invalid quantity
+        }
+    }
+}
