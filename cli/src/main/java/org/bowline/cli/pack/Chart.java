@@ -44,7 +44,7 @@ final class Chart {
             {{- end }}
             """;
 
-    private static final String METADATA = "[^/]+(/charts/[^/]+)*/Chart\\.yaml";
+    private static final String CHART = "[^/]+(/charts/[^/]+)*"; // the directory of the chart or of a subchart
 
     private final PackOptions options;
     private final Workspace workspace;
@@ -167,37 +167,70 @@ final class Chart {
         return write(files);
     }
 
-    /** Returns the images in the rendered manifests, including hooks, and in the {@code helm.sh/images} annotations. */
-    List<String> images() throws IOException {
-        List<String> images = new ArrayList<>();
+    /**
+     * What a chart needs.
+     *
+     * @param images those in the rendered manifests, including hooks, and in the {@code helm.sh/images} annotations
+     */
+    record Needs(List<String> images, OptionalImages optional, SiteRequirements site) {}
+
+    Needs inspect() throws IOException {
+        Needs needs = new Needs(new ArrayList<>(), new OptionalImages(), new SiteRequirements());
+        Map<String, byte[]> files = read(archive, CHART + "/(Chart\\.yaml|values\\.yaml)|[^/]+/values\\.schema\\.json");
         ObjectNode secrets = StrictJson.MAPPER.createObjectNode();
-        for (var file :
-                read(archive, METADATA + "|[^/]+/values\\.schema\\.json").entrySet()) {
-            if (!file.getKey().matches(METADATA)) {
+        for (var file : files.entrySet()) {
+            String path = file.getKey();
+            if (path.endsWith("/values.schema.json")) {
                 addPlaceholders(schema(file.getValue()), secrets);
-                continue;
-            }
-            for (JsonNode chart : documents(new String(file.getValue(), UTF_8), file.getKey())) {
-                String annotation =
-                        chart.path("annotations").path("helm.sh/images").asText("");
-                documents(annotation, "helm.sh/images in " + file.getKey())
-                        .forEach(list -> images.addAll(list.findValuesAsText("image")));
+            } else if (path.endsWith("/Chart.yaml")) {
+                byte[] values = files.getOrDefault(path.replaceFirst("Chart\\.yaml$", "values.yaml"), new byte[0]);
+                for (JsonNode chart : documents(new String(file.getValue(), UTF_8), path)) {
+                    needs.images().addAll(annotatedImages(chart, "helm.sh/images", path));
+                    addOptional(needs.optional(), chart, new String(values, UTF_8));
+                }
             }
         }
+        render(secrets, needs);
+        return needs;
+    }
+
+    private static List<String> annotatedImages(JsonNode chart, String annotation, String file) throws CliException {
+        return documents(chart.path("annotations").path(annotation).asText(""), annotation + " in " + file).stream()
+                .flatMap(list -> list.findValuesAsText("image").stream())
+                .toList();
+    }
+
+    /** Helm has accepted the chart, so a text that cannot be read here must not prevent packing it. */
+    private static void addOptional(OptionalImages optional, JsonNode chart, String values) {
+        String name = chart.path("name").asText();
+        try {
+            documents(values, "values.yaml").forEach(document -> optional.addValues(chart, document));
+            for (String annotation : List.of("images", "artifacthub.io/images")) {
+                for (String image : annotatedImages(chart, annotation, "Chart.yaml")) {
+                    optional.add(image, name + ": the annotation " + annotation);
+                }
+            }
+        } catch (CliException e) {
+            optional.skip(name + ": " + e.getMessage());
+        }
+    }
+
+    private void render(ObjectNode secrets, Needs needs) throws IOException {
         // The site supplies the values, so the defaults need not satisfy the schema.
-        List<String> arguments =
-                new ArrayList<>(List.of("template", archive.toString(), "--skip-tests", "--skip-schema-validation"));
+        List<String> arguments = new ArrayList<>(
+                List.of("template", archive.toString(), "--skip-tests", "--skip-schema-validation", "--include-crds"));
         arguments.add("--values=" + Files.writeString(workspace.newFile(), secrets.toString()));
         arguments.addAll(options.values);
         String rendered =
                 helm("render", "Fix the chart, or supply the values that it needs with --set or -f", arguments);
         try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
-            Manifests.forEachObject(
-                    new StringReader(rendered), budget, object -> images.addAll(Manifests.images(object)));
+            Manifests.forEachObject(new StringReader(rendered), budget, object -> {
+                needs.images().addAll(Manifests.images(object));
+                needs.site().add(object);
+            });
         } catch (YamlException | IOException e) {
             throw CliException.preconditionFailed("The rendered chart is invalid: " + e.getMessage(), "Fix the chart");
         }
-        return images;
     }
 
     private static JsonNode schema(byte[] json) throws CliException {

@@ -45,12 +45,11 @@ final class PackApplication {
         try (Workspace workspace =
                 new Workspace(options.output != null ? options.output : directory.resolve("package"))) {
             Chart chart = new Chart(options, environment, workspace, repository -> client(repository, workspace));
-            List<String> found = new ArrayList<>(chart.images());
-            found.addAll(options.images);
-            Set<String> references = new TreeSet<>();
-            for (String image : found) {
-                references.add(normalize(image));
-            }
+            Chart.Needs needs = chart.inspect();
+            Set<String> references = references(needs);
+            printList(
+                    "With these values, the chart needs the following from the site:",
+                    needs.site().unmet());
             if (options.listImages) {
                 references.forEach(out::println);
                 return;
@@ -70,6 +69,37 @@ final class PackApplication {
                     new PackageHeader(options.key == null ? envelope : options.key.sign(envelope), draft.contents());
             log.println("Writing " + target);
             report(header, workspace.publish(target, stream -> draft.write(header, stream), options.partSize), out);
+        }
+    }
+
+    /** Returns the images to pack, and reports the optional ones that are left out. */
+    private Set<String> references(Chart.Needs needs) throws CliException {
+        List<String> found = new ArrayList<>(needs.images());
+        found.addAll(options.images);
+        Set<String> references = new TreeSet<>();
+        for (String image : found) {
+            references.add(normalize(image));
+        }
+        printList(
+                "Warning: these files were not searched for optional images:",
+                needs.optional().skipped());
+        Map<String, String> optional = needs.optional().except(references);
+        if (options.optionalImages) {
+            references.addAll(optional.keySet());
+        } else {
+            printList(
+                    "Other values may need these images. To pack them, add --optional-images or --image IMAGE:",
+                    optional.entrySet().stream()
+                            .map(image -> image.getKey() + " (" + image.getValue() + ")")
+                            .toList());
+        }
+        return references;
+    }
+
+    private void printList(String heading, List<String> items) {
+        if (!items.isEmpty()) {
+            log.println(heading);
+            items.forEach(item -> log.println("  " + item));
         }
     }
 

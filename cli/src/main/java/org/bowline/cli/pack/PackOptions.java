@@ -27,6 +27,7 @@ final class PackOptions {
               -f, --values FILE        Values that are used to find the images, but are not packed
               --set KEY=VALUE          The same for a single value
               --image IMAGE            Add an image that the chart does not name
+              --optional-images        Add the images that the chart names, but does not use with these values
               --list-images            Print the images, and download none
               --platform OS/ARCH       The platform of the hosts (default: linux/amd64)
               --have FILE              Omit the layers that are in a site's inventory or an earlier package
@@ -55,6 +56,7 @@ final class PackOptions {
     final Set<String> plainHttp = new HashSet<>();
     String helm = "helm";
     long partSize = Long.MAX_VALUE;
+    boolean optionalImages;
     boolean listImages;
     boolean uncompressed;
 
@@ -90,6 +92,7 @@ final class PackOptions {
             case "-f", "--values" -> values.add("--values=" + line.input(line.value(argument)));
             case "--set" -> values.add("--set=" + line.value(argument));
             case "--image" -> images.add(line.value(argument));
+            case "--optional-images" -> optionalImages = true;
             case "--list-images" -> listImages = true;
             case "--platform" -> platforms.add(value(argument, "linux/\\w+(/\\w+)?", "linux/arm64"));
             case "--have" -> have.add(line.input(line.value(argument)));

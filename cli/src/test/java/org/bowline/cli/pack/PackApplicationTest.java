@@ -86,6 +86,26 @@ class PackApplicationTest {
     }
 
     @Test
+    void reportsWhatTheChartNeedsFromTheSite() throws IOException {
+        Path rendered = Files.writeString(directory.resolve("rendered"), """
+                {kind: Ingress, apiVersion: networking.k8s.io/v1, spec: {ingressClassName: nginx}}
+                --- {kind: ServiceMonitor, apiVersion: monitoring.coreos.com/v1}
+                --- {kind: Queue, apiVersion: example.com/v1}
+                --- {kind: CustomResourceDefinition, spec: {group: example.com}}
+                --- {kind: ServiceAccount, metadata: {name: own}}
+                --- {kind: Pod, spec: {serviceAccountName: own, containers: [{resources: {limits: {cpu: 1}}}]}}
+                """);
+        script("helm", "[ $1 = template ] && cat " + rendered + " || echo '{name: App, version: 1.0.0}'");
+
+        assertThat(run("--list-images")).isZero();
+
+        assertThat(log.toString(UTF_8).lines().skip(1))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("IngressClass nginx", "not included"),
+                        line -> assertThat(line).contains("monitoring.coreos.com"));
+    }
+
+    @Test
     void reportsAllMissingImagesBeforeDownloadingALayer() throws IOException {
         registry.put("1", base);
 

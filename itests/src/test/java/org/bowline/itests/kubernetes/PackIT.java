@@ -103,6 +103,26 @@ class PackIT {
     }
 
     @Test
+    void listsOrAddsTheImagesThatOtherValuesMayNeed() throws Exception {
+        write(
+                "optional/Chart.yaml",
+                "{apiVersion: v2, name: optional, version: 1.0.0, annotations: {images: '[{image: \"shell:12\"}]'}}");
+        write("optional/charts/store/Chart.yaml", "{apiVersion: v2, name: store, version: 1.0.0}");
+        write(
+                "optional/charts/store/values.yaml",
+                "{chown: {enabled: false, image: {repository: busybox, tag: '1.37'}}}");
+        String[] images = {"docker.io/library/busybox:1.37", "docker.io/library/shell:12"};
+
+        assertThat(run(0, "bowline pack optional --list-images").errors())
+                .contains(images)
+                .contains("chown.image");
+        assertThat(run(0, "bowline pack optional --list-images --optional-images")
+                        .output()
+                        .lines())
+                .containsExactly(images);
+    }
+
+    @Test
     void packsAChartReproduciblyInAFormatThatSkopeoReads() throws Exception {
         run(0, "bowline pack shop");
         Files.setLastModifiedTime(directory.resolve("shop/values.yaml"), FileTime.fromMillis(86_400_000));

@@ -1,0 +1,89 @@
+package org.bowline.cli.pack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bowline.api.DisplayName;
+import org.bowline.cli.CliException;
+
+/**
+ * Finds the images that a chart names, whether or not its default values use them. There is no standard for that, so
+ * this follows the conventions of public charts. Not thread-safe.
+ */
+final class OptionalImages {
+    private final Map<String, String> sources = new TreeMap<>();
+    private final List<String> skipped = new ArrayList<>();
+
+    /** Records why a chart could not be searched. */
+    void skip(String reason) {
+        skipped.add(reason);
+    }
+
+    List<String> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    /**
+     * Adds the images in the default values of a chart or a subchart.
+     *
+     * @param chart its {@code Chart.yaml}, whose {@code appVersion} is the usual default for a tag
+     */
+    void addValues(JsonNode chart, JsonNode values) {
+        addValues(
+                chart.path("name").asText() + ": ",
+                values,
+                chart.path("appVersion").asText(""));
+    }
+
+    private void addValues(String prefix, JsonNode values, String defaultTag) {
+        values.forEachEntry((key, value) -> {
+            boolean inImage = (prefix + key).toLowerCase(Locale.ROOT).contains("image");
+            if (inImage && value.path("repository").isTextual()) {
+                add(reference(value, defaultTag), prefix + key);
+            } else if (key.matches("(?i).*image") && value.asText("").contains(":")) {
+                add(value.asText(), prefix + key);
+            } else {
+                addValues(prefix + key + ".", value, defaultTag);
+            }
+        });
+    }
+
+    private static String reference(JsonNode image, String defaultTag) {
+        String registry = image.path("registry").asText("");
+        String tag = image.path("tag").asText("");
+        String digest = image.path("digest").asText("");
+        return (registry.isEmpty() ? "" : registry + "/")
+                + image.path("repository").asText()
+                + (digest.isEmpty() ? ":" + (tag.isEmpty() ? defaultTag : tag) : "@" + digest);
+    }
+
+    /** Ignores a text that is not an image reference, such as a template. */
+    void add(String image, String source) {
+        try {
+            sources.putIfAbsent(PackApplication.normalize(image), DisplayName.sanitise(source, 200));
+        } catch (CliException e) {
+            return; // these are only guesses
+        }
+    }
+
+    /**
+     * Returns where each image is named, by its normalised reference. Omits the repositories that are packed anyway,
+     * because the chart may compute their tags differently.
+     */
+    Map<String, String> except(Set<String> packed) {
+        Set<String> repositories =
+                packed.stream().map(OptionalImages::repository).collect(Collectors.toSet());
+        Map<String, String> others = new TreeMap<>(sources);
+        others.keySet().removeIf(reference -> repositories.contains(repository(reference)));
+        return others;
+    }
+
+    private static String repository(String reference) {
+        return PackApplication.split(reference)[0];
+    }
+}

@@ -1,0 +1,69 @@
+package org.bowline.cli.pack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.bowline.api.DisplayName;
+import org.bowline.base.application.Requirement;
+import org.bowline.base.application.Requirement.Type;
+import org.bowline.base.application.Requirements;
+
+/** Collects what a rendered chart needs from the site, so that the user learns it before the trip. Not thread-safe. */
+final class SiteRequirements {
+    /** Every site has these. Helm renders for the namespace {@code default}. */
+    private static final Set<Requirement> PROVIDED =
+            Set.of(new Requirement(Type.STORAGE_CLASS, "local"), new Requirement(Type.NAMESPACE, "kube-system"));
+
+    private static final Pattern COMMON_RESOURCE = Pattern.compile("(cpu|memory|ephemeral-storage)=.*");
+    private static final Pattern BUILT_IN_GROUP = Pattern.compile("[^.]*|(?!gateway\\.|snapshot\\.).*\\.k8s\\.io");
+
+    private record Name(String kind, String name) {}
+
+    private final Set<Requirement> requirements = new LinkedHashSet<>();
+    private final List<Name> objects = new ArrayList<>();
+    private final Set<String> usedGroups = new TreeSet<>();
+    private final Set<String> definedGroups = new HashSet<>();
+
+    void add(JsonNode object) {
+        String kind = object.path("kind").asText();
+        requirements.addAll(Requirements.of(object, "default"));
+        objects.add(new Name(kind, object.at("/metadata/name").asText()));
+        usedGroups.add(object.path("apiVersion").asText().replaceFirst("/.*", ""));
+        if (kind.equals("CustomResourceDefinition")) {
+            definedGroups.add(object.at("/spec/group").asText());
+        }
+    }
+
+    /** Returns a phrase for each requirement that the chart does not meet itself. */
+    List<String> unmet() {
+        List<String> unmet = new ArrayList<>();
+        for (Requirement requirement : requirements) {
+            boolean common = PROVIDED.contains(requirement)
+                    || (requirement.type() == Type.NODE_RESOURCE
+                            && COMMON_RESOURCE.matcher(requirement.value()).matches());
+            if (!common && objects.stream().noneMatch(one -> requirement.isMetBy(one.kind(), one.name()))) {
+                unmet.add(requirement.describe() + remark(requirement.type()));
+            }
+        }
+        for (String group : usedGroups) {
+            if (!definedGroups.contains(group) && !BUILT_IN_GROUP.matcher(group).matches()) {
+                unmet.add("the custom resource definitions of " + DisplayName.sanitise(group, 100));
+            }
+        }
+        return unmet;
+    }
+
+    private static String remark(Type type) {
+        return switch (type) {
+            case STORAGE_CLASS, INGRESS_CLASS, RUNTIME_CLASS, METRICS, LOAD_BALANCER_CLASS, VOLUME_FEATURE ->
+                " (not included in Bowline)";
+            case HOST_PORT, NETWORK_POLICY -> " (ignored by Bowline's network)";
+            default -> "";
+        };
+    }
+}
