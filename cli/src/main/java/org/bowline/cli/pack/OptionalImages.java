@@ -7,16 +7,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
-import org.bowline.cli.CliException;
+import org.bowline.base.application.Manifests;
 
 /**
  * Finds the images that a chart names, whether or not its default values use them. There is no standard for that, so
  * this follows the conventions of public charts. Not thread-safe.
  */
 final class OptionalImages {
+    private static final Pattern REFERENCE =
+            Pattern.compile("[a-z0-9][-a-z0-9._:/]*(:\\w[-\\w.]*|@sha256:[0-9a-f]{64})");
+
     private final Map<String, String> sources = new TreeMap<>();
+    private final Map<String, String> guesses = new TreeMap<>(); // the chart computes their tags
     private final List<String> skipped = new ArrayList<>();
 
     /** Records why a chart could not be searched. */
@@ -44,7 +49,8 @@ final class OptionalImages {
         values.forEachEntry((key, value) -> {
             boolean inImage = (prefix + key).toLowerCase(Locale.ROOT).contains("image");
             if (inImage && value.path("repository").isTextual()) {
-                add(reference(value, defaultTag), prefix + key);
+                boolean guessed = value.path("tag").asText("").isEmpty();
+                add(guessed ? guesses : sources, reference(value, defaultTag), prefix + key);
             } else if (key.matches("(?i).*image") && value.asText("").contains(":")) {
                 add(value.asText(), prefix + key);
             } else {
@@ -64,22 +70,26 @@ final class OptionalImages {
 
     /** Ignores a text that is not an image reference, such as a template. */
     void add(String image, String source) {
-        try {
-            sources.putIfAbsent(PackApplication.normalize(image), DisplayName.sanitise(source, 200));
-        } catch (CliException e) {
-            return; // these are only guesses
+        add(sources, image, source);
+    }
+
+    private static void add(Map<String, String> images, String image, String source) {
+        if (REFERENCE.matcher(image).matches()) {
+            images.putIfAbsent(Manifests.normalize(image), DisplayName.sanitise(source, 200));
         }
     }
 
     /**
-     * Returns where each image is named, by its normalised reference. Omits the repositories that are packed anyway,
-     * because the chart may compute their tags differently.
+     * Returns where each image that is not packed is named, by its normalised reference. Omits a guessed tag if the
+     * chart uses that repository with another one.
      */
     Map<String, String> except(Set<String> packed) {
         Set<String> repositories =
                 packed.stream().map(OptionalImages::repository).collect(Collectors.toSet());
-        Map<String, String> others = new TreeMap<>(sources);
+        Map<String, String> others = new TreeMap<>(guesses);
         others.keySet().removeIf(reference -> repositories.contains(repository(reference)));
+        others.putAll(sources);
+        others.keySet().removeAll(packed);
         return others;
     }
 

@@ -85,7 +85,9 @@ final class PackApplication {
                 needs.optional().skipped());
         Map<String, String> optional = needs.optional().except(references);
         if (options.optionalImages) {
-            references.addAll(optional.keySet());
+            for (String image : optional.keySet()) {
+                references.add(normalize(image));
+            }
         } else {
             printList(
                     "Other values may need these images. To pack them, add --optional-images or --image IMAGE:",

@@ -2,9 +2,11 @@ package org.bowline.cli.pack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -22,17 +24,17 @@ final class SiteRequirements {
     private static final Pattern COMMON_RESOURCE = Pattern.compile("(cpu|memory|ephemeral-storage)=.*");
     private static final Pattern BUILT_IN_GROUP = Pattern.compile("[^.]*|(?!gateway\\.|snapshot\\.).*\\.k8s\\.io");
 
-    private record Name(String kind, String name) {}
-
     private final Set<Requirement> requirements = new LinkedHashSet<>();
-    private final List<Name> objects = new ArrayList<>();
+    private final Map<String, Set<String>> namesByKind = new HashMap<>();
     private final Set<String> usedGroups = new TreeSet<>();
     private final Set<String> definedGroups = new HashSet<>();
 
     void add(JsonNode object) {
         String kind = object.path("kind").asText();
         requirements.addAll(Requirements.of(object, "default"));
-        objects.add(new Name(kind, object.at("/metadata/name").asText()));
+        namesByKind
+                .computeIfAbsent(kind, key -> new HashSet<>())
+                .add(object.at("/metadata/name").asText());
         usedGroups.add(object.path("apiVersion").asText().replaceFirst("/.*", ""));
         if (kind.equals("CustomResourceDefinition")) {
             definedGroups.add(object.at("/spec/group").asText());
@@ -46,7 +48,7 @@ final class SiteRequirements {
             boolean common = PROVIDED.contains(requirement)
                     || (requirement.type() == Type.NODE_RESOURCE
                             && COMMON_RESOURCE.matcher(requirement.value()).matches());
-            if (!common && objects.stream().noneMatch(one -> requirement.isMetBy(one.kind(), one.name()))) {
+            if (!common && !requirement.isMetBy(namesByKind)) {
                 unmet.add(requirement.describe() + remark(requirement.type()));
             }
         }

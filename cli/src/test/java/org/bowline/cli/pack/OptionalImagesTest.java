@@ -14,7 +14,8 @@ class OptionalImagesTest {
             {"init": {"image": {"registry": "quay.io", "repository": "a/b", "tag": "1.1"}}} | quay.io/a/b:1.1
             {"images": {"agent": {"repository": "a/b", "tag": ""}}}                        | docker.io/a/b:2.0
             {"sidecarImage": "a/b:3"}                                                      | docker.io/a/b:3
-            {"image": {"repository": "a/packed", "tag": "other"}}                          | ''
+            {"image": {"repository": "a/packed", "tag": "other"}}                          | docker.io/a/packed:other
+            {"image": {"repository": "a/packed"}}                                          | ''
             {"image": "{{ .Values.name }}:1"}                                              | ''
             {"image": {"repository": ""}}                                                  | ''
             {"git": {"repository": "a/b", "tag": "1"}}                                     | ''

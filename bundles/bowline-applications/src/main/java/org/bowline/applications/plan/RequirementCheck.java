@@ -3,6 +3,7 @@ package org.bowline.applications.plan;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,9 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bowline.api.DisplayName;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.application.Requirement.Type;
@@ -28,10 +32,20 @@ import org.bowline.kubernetes.client.api.ClusterState;
 final class RequirementCheck {
     private static final int MAX_FINDINGS = 20;
 
+    /** Helm would wait for these until its timeout. */
+    private static final Set<Type> FATAL = Set.of(Type.STORAGE_CLASS, Type.LOAD_BALANCER_PORT);
+
+    private record Need(Resource resource, Requirement requirement) {
+        String describe(Shortfall shortfall) {
+            String object = DisplayName.sanitise(resource.kind() + " " + resource.name(), 300);
+            return "The %s needs %s, %s".formatted(object, requirement.describe(), shortfall.consequence());
+        }
+    }
+
     /** @param consequence a clause that follows the description of the requirement */
-    private record Shortfall(String consequence, boolean fatal) {
+    private record Shortfall(String consequence) {
         static Optional<Shortfall> unless(boolean met, String consequence) {
-            return met ? Optional.empty() : Optional.of(new Shortfall(consequence, false));
+            return met ? Optional.empty() : Optional.of(new Shortfall(consequence));
         }
     }
 
@@ -56,32 +70,47 @@ final class RequirementCheck {
     void check(PlanBuilder plan, Rendered next) throws IOException {
         Set<Requirement> installed = new HashSet<>();
         plan.from().rendered().resources().forEach(resource -> installed.addAll(resource.requirements()));
-        Set<List<Object>> checked = new HashSet<>();
         int warnings = 0;
-        for (Resource resource : next.resources()) {
+        int refusals = 0;
+        for (Need need : needs(next, plan.action())) {
+            boolean mayBeFatal = FATAL.contains(need.requirement().type()) && !installed.contains(need.requirement());
+            if ((mayBeFatal ? refusals : warnings) == MAX_FINDINGS) {
+                continue;
+            }
+            Optional<String> text =
+                    shortfall(need.resource(), need.requirement()).map(need::describe);
+            if (text.isPresent() && mayBeFatal) {
+                plan.refuse(ApplicationRefusals.UNSUPPORTED, text.get());
+                refusals++;
+            } else if (text.isPresent()) {
+                plan.warn(text.get());
+                warnings++;
+            }
+        }
+        if (warnings == MAX_FINDINGS) {
+            plan.warn("The chart's remaining requirements were not checked");
+        }
+    }
+
+    /** Returns what the chart does not provide itself, once for each namespace. Each Service needs its own ports. */
+    private static List<Need> needs(Rendered chart, Action action) {
+        Map<String, Set<String>> names = chart.resources().stream()
+                .collect(Collectors.groupingBy(Resource::kind, Collectors.mapping(Resource::name, Collectors.toSet())));
+        Map<String, Set<Requirement>> seen = new HashMap<>();
+        List<Need> needs = new ArrayList<>();
+        for (Resource resource : chart.resources()) {
+            if (resource.hook() && !resource.isHookOf(action)) {
+                continue;
+            }
+            Set<Requirement> inNamespace = seen.computeIfAbsent(resource.namespace(), key -> new HashSet<>());
             for (Requirement requirement : resource.requirements()) {
-                boolean exclusive = requirement.type() == Type.LOAD_BALANCER_PORT;
-                boolean repeated = !checked.add(List.of(resource.namespace(), requirement)) && !exclusive;
-                if (repeated
-                        || next.resources().stream().anyMatch(one -> requirement.isMetBy(one.kind(), one.name()))) {
-                    continue;
-                }
-                Shortfall shortfall = shortfall(resource, requirement).orElse(null);
-                if (shortfall == null) {
-                    continue;
-                }
-                String text = "The %s %s needs %s, %s"
-                        .formatted(resource.kind(), resource.name(), requirement.describe(), shortfall.consequence());
-                if (shortfall.fatal() && !installed.contains(requirement)) {
-                    plan.refuse(ApplicationRefusals.UNSUPPORTED, text);
-                } else if (++warnings <= MAX_FINDINGS) {
-                    plan.warn(text);
+                boolean first = inNamespace.add(requirement);
+                if ((first || requirement.type() == Type.LOAD_BALANCER_PORT) && !requirement.isMetBy(names)) {
+                    needs.add(new Need(resource, requirement));
                 }
             }
         }
-        if (warnings > MAX_FINDINGS) {
-            plan.warn("The cluster lacks " + (warnings - MAX_FINDINGS) + " more things that the chart needs");
-        }
+        return needs;
     }
 
     private Optional<Shortfall> shortfall(Resource resource, Requirement requirement) throws IOException {
@@ -123,12 +152,12 @@ final class RequirementCheck {
         if (hasVolume || cluster.storageClasses().get(name).isPresent()) {
             return Optional.empty();
         }
-        return Optional.of(new Shortfall("which the cluster lacks. Leave the class unset to get a local volume", true));
+        return Optional.of(new Shortfall("which the cluster lacks. Leave the class unset to get a local volume"));
     }
 
     private Optional<Shortfall> takePort(Resource service, String port) {
         String owner = portOwners.putIfAbsent(port, "the chart's Service " + service.name());
-        return Optional.ofNullable(owner).map(other -> new Shortfall("which is already used by " + other, true));
+        return Optional.ofNullable(owner).map(other -> new Shortfall("which is already used by " + other));
     }
 
     private boolean anyNode(Predicate<Node> suitable) {

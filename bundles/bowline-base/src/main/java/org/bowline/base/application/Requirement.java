@@ -1,5 +1,7 @@
 package org.bowline.base.application;
 
+import java.util.Map;
+import java.util.Set;
 import org.bowline.api.DisplayName;
 
 /**
@@ -60,12 +62,17 @@ public record Requirement(Type type, String value) {
         }
     }
 
-    /** Returns whether an object of the same chart meets the requirement. Namespaces are not compared. */
-    public boolean isMetBy(String kind, String name) {
-        if (type == Type.STORAGE_CLASS && kind.equals("PersistentVolume")) {
+    /**
+     * Returns whether an object of the same chart meets the requirement. Namespaces are not compared.
+     *
+     * @param namesByKind the names of the chart's objects
+     */
+    public boolean isMetBy(Map<String, Set<String>> namesByKind) {
+        if (type == Type.STORAGE_CLASS && namesByKind.containsKey("PersistentVolume")) {
             return true; // the class of such a volume need not exist
         }
-        return !kind.isEmpty() && type.kind.equals(kind) && (value.isEmpty() || value.equals(name));
+        Set<String> names = type.kind.isEmpty() ? Set.of() : namesByKind.getOrDefault(type.kind, Set.of());
+        return type == Type.INGRESS_CLASS && value.isEmpty() ? !names.isEmpty() : names.contains(value);
     }
 
     /** Returns a phrase that can follow "needs", such as "the StorageClass fast". It is safe to print. */
