@@ -6,6 +6,7 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -69,6 +70,10 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             return !hookEvents.isEmpty();
         }
 
+        public boolean isHookOf(Action action) {
+            return !Collections.disjoint(hookEvents, action.hookEvents());
+        }
+
         public boolean isWorkload() {
             return WORKLOADS.contains(kind) && !hook();
         }
@@ -120,7 +125,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
 
     private static Resource resource(JsonNode object, String defaultNamespace, MemoryBudget budget) throws IOException {
         ObjectKey key = ObjectKey.of(object, defaultNamespace);
-        String kind = key.kind();
+        String kind = distinctKind(object);
         String namespace = key.namespace();
         String name = key.name();
         List<String> images = Manifests.images(object);
@@ -152,6 +157,14 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
                 images,
                 claims,
                 requirements);
+    }
+
+    /** Appends the API group to a custom kind that has the name of a built-in one, which it must not be taken for. */
+    private static String distinctKind(JsonNode object) {
+        String kind = object.path("kind").asText();
+        String group = object.path("apiVersion").asText().replaceFirst("/.*", "");
+        boolean ambiguous = WORKLOADS.contains(kind) || kind.equals("Job") || kind.equals("Service");
+        return ambiguous && group.contains(".") ? kind + "." + group : kind;
     }
 
     private static void addClaim(String name, JsonNode claim, Map<String, String> claims, MemoryBudget budget)
@@ -195,7 +208,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
     public List<ObjectKey> hookRuns(Action action) {
         return resources.stream()
                 .filter(one -> one.kind().equals("Job") || one.kind().equals("Pod"))
-                .filter(one -> one.hookEvents().stream().anyMatch(action.hookEvents()::contains))
+                .filter(one -> one.isHookOf(action) && !one.name().isEmpty()) // it may have a generateName
                 .map(Resource::key)
                 .toList();
     }

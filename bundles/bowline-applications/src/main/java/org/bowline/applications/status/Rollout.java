@@ -75,9 +75,21 @@ public record Rollout(ClusterState cluster, List<Node> nodes, Rendered chart) {
         if (progress.outdated() > 0) {
             return Optional.of(subject + " has not updated all of its pods");
         }
-        return progress.available() < progress.desired()
-                ? Optional.of("%s has %d of %d ready pods".formatted(subject, progress.available(), progress.desired()))
+        // The status lags behind a pod that has just crashed, and only the status allows for minReadySeconds.
+        List<PodState> pods = pods(workload);
+        long ready = Math.min(
+                progress.available(), pods.stream().filter(PodState::isReady).count());
+        return ready < progress.desired() && !lacksOnlyLostPods(workload, pods)
+                ? Optional.of("%s has %d of %d ready pods".formatted(subject, ready, progress.desired()))
                 : Optional.empty();
+    }
+
+    /** A DaemonSet that tolerates every taint still counts a lost host, and cannot run that pod elsewhere. */
+    private static boolean lacksOnlyLostPods(Resource workload, List<PodState> pods) {
+        return workload.kind().equals("DaemonSet")
+                && pods.stream().anyMatch(PodState::lost)
+                && pods.stream().anyMatch(PodState::isReady)
+                && pods.stream().allMatch(pod -> pod.lost() || pod.isReady());
     }
 
     /**

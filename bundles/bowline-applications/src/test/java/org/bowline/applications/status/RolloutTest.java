@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bowline.applications.Fixtures;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
@@ -25,6 +27,15 @@ class RolloutTest {
         String declared = "{kind: %s, metadata: {name: db}}".formatted(kind);
         return new Rollout(
                 ClusterState.of(objects), NODES, Fixtures.revision(declared).rendered());
+    }
+
+    /** Adds four ready pods, so that only the status counts. */
+    private static List<String> pending(HasMetadata workload) {
+        Stream<Pod> pods = IntStream.range(0, 4).mapToObj(ordinal -> pod(workload.getKind(), ordinal, "new", true));
+        return rollout(
+                        workload.getKind(),
+                        Stream.concat(Stream.of(workload), pods).toArray(HasMetadata[]::new))
+                .pending();
     }
 
     private static <T extends HasMetadata> T workload(Class<T> type, String spec, String status) {
@@ -67,28 +78,25 @@ class RolloutTest {
     void aDeploymentNeedsAllNewPodsAndNoOldOne(int pods, int updated, int available, boolean complete) {
         String status = "replicas: %d, updatedReplicas: %d, availableReplicas: %d".formatted(pods, updated, available);
 
-        Rollout rollout = rollout("Deployment", workload(Deployment.class, "replicas: 4", status));
+        List<String> pending = pending(workload(Deployment.class, "replicas: 4", status));
 
-        assertThat(rollout.pending().isEmpty()).isEqualTo(complete);
+        assertThat(pending.isEmpty()).isEqualTo(complete);
     }
 
     @Test
     void aStatefulSetKeepsOnlyThePodsBelowItsPartition() {
         String partition = "{type: RollingUpdate, rollingUpdate: {partition: 1}}";
 
-        assertThat(rollout("StatefulSet", statefulSet(partition, 1, 2)).pending())
-                .isEmpty();
-        assertThat(rollout("StatefulSet", statefulSet(partition, 1, 1)).pending())
-                .hasSize(1);
-        assertThat(rollout("StatefulSet", statefulSet(ON_DELETE, 1, 2)).pending())
-                .hasSize(1);
+        assertThat(pending(statefulSet(partition, 1, 2))).isEmpty();
+        assertThat(pending(statefulSet(partition, 1, 1))).hasSize(1);
+        assertThat(pending(statefulSet(ON_DELETE, 1, 2))).hasSize(1);
     }
 
     @Test
     void nothingIsCompleteOrDeletedOnTheBasisOfAnOldStatus() {
         StatefulSet set = statefulSet(ON_DELETE, 2, 2);
         set.getStatus().setObservedGeneration(1L);
-        assertThat(rollout("StatefulSet", set).pending()).hasSize(1);
+        assertThat(pending(set)).hasSize(1);
         assertThat(rollout("StatefulSet").pending()).hasSize(1);
 
         Rollout due = rollout("StatefulSet", statefulSet(ON_DELETE, 0, 0), pod("StatefulSet", 0, "old", false));
@@ -143,5 +151,39 @@ class RolloutTest {
 
         pod.getStatus().setPhase("Failed");
         assertThat(rollout("ReplicaSet", pod).pending()).isEmpty();
+    }
+
+    @Test
+    void aPodThatHasJustCrashedCountsBeforeTheStatusShowsIt() {
+        Pod crashed = pod("StatefulSet", 0, "new", false);
+
+        Rollout rollout =
+                rollout("StatefulSet", statefulSet(ROLLING, 2, 2), crashed, pod("StatefulSet", 1, "new", true));
+
+        assertThat(rollout.pending()).hasSize(1);
+    }
+
+    @Test
+    void aDaemonSetDoesNotWaitForALostHostIfItServesElsewhere() {
+        DaemonSet set = workload(
+                DaemonSet.class,
+                "updateStrategy: " + ROLLING,
+                "desiredNumberScheduled: 2, updatedNumberScheduled: 2, numberAvailable: 1");
+        Pod lost = pod("DaemonSet", 0, "new", false);
+        lost.getSpec().setNodeName("lost");
+
+        assertThat(rollout("DaemonSet", set, lost, pod("DaemonSet", 1, "new", true))
+                        .pending())
+                .isEmpty();
+        assertThat(rollout("DaemonSet", set, lost, pod("DaemonSet", 1, "new", false))
+                        .pending())
+                .hasSize(1);
+        assertThat(rollout("DaemonSet", set, lost).pending()).hasSize(1);
+    }
+
+    @Test
+    void aCustomResourceWithTheKindOfAWorkloadIsNotAwaited() {
+        assertThat(rollout("StatefulSet, apiVersion: apps.kruise.io/v1beta1").pending())
+                .isEmpty();
     }
 }
