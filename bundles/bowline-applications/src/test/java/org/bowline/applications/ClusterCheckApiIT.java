@@ -90,13 +90,61 @@ class ClusterCheckApiIT extends ModuleFixture {
         complete(upgrade);
         assertThat(api.raw("/apis/" + apiGroup() + "/v1/queues")).contains("\"colour\":\"red\"");
 
+        addPackage("3.0.0", definition(SIZE), queue("size: 1"));
+        Plan removal =
+                applications.upgrade(shop, request("3.0.0", "", 120), USER).plan();
+        assertThat(removal.warnings()).anyMatch(text -> text.contains("lose") && text.contains("v1.spec.colour"));
         Plan downgrade =
                 applications.upgrade(shop, request("1.0.0", "", 120), USER).plan();
-        assertThat(downgrade.warnings()).anyMatch(text -> text.contains("lose") && text.contains("v1.spec.colour"));
+        assertThat(definitionChanges(downgrade)).isEmpty();
 
         complete(uninstall());
         complete(install(""));
         assertThat(liveDefinition()).contains("colour");
+    }
+
+    @Test
+    void aNewStorageVersionDoesNotPreventChangesToTheEarlierChart() throws IOException {
+        String twice = definition(SIZE) + "---\n" + definition(SIZE);
+        addPackage("1.0.0", twice, queue("size: 1"));
+        complete(install(""));
+        String second = "    - {name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}\n";
+        addPackage("2.0.0", definition(SIZE).replace("storage: true", "storage: false") + second, queue("size: 1"));
+        start(upgrade("mode: rejected"));
+        assertThat(finish(steps)).contains("Rolled back to 1.0.0");
+
+        complete(applications.upgrade(shop, request("1.0.0", "text: changed", 120), USER));
+
+        assertThat(liveDefinition()).contains("\"name\":\"v2\"");
+    }
+
+    @Test
+    void aDefinitionThatAFailedUpgradeHasAddedIsKept() throws IOException {
+        complete(install(""));
+        content.addPackage("2.0.0", definition(SIZE));
+
+        start(upgrade("mode: rejected"));
+
+        assertThat(finish(steps)).contains("Rolled back to 1.0.0");
+        assertThat(liveDefinition()).isNotNull().doesNotContain("deletionTimestamp");
+    }
+
+    @Test
+    void anImmutableObjectThatIsNamedAfterTheRevisionCanChange() throws IOException {
+        String template = """
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: script-{{ .Release.Revision }}}
+                immutable: true
+                data: {text: {{ .Values.text }}}
+                """;
+        content.addPackage("1.0.0", template);
+        content.addPackage("2.0.0", template);
+        complete(install("text: first"));
+
+        complete(upgrade("text: second"));
+
+        assertThat(applied()).containsEntry("version", "2.0.0");
     }
 
     @Test

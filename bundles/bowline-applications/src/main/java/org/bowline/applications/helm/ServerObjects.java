@@ -23,7 +23,7 @@ import org.bowline.base.json.Json;
  * Reads and applies objects of any kind. fabric8's generic client would parse their YAML itself, and not like Helm.
  *
  * <p>Not thread-safe. Remembers which kinds exist, so use an instance for one plan or step. Calls block on the API
- * server, and throw only if it does not respond or the budget is exhausted.
+ * server, and throw if it does not respond or cannot list the kinds, or if the budget is exhausted.
  */
 public final class ServerObjects {
     private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][-a-z0-9.]*/)?[a-z0-9][-a-z0-9]*");
@@ -61,7 +61,7 @@ public final class ServerObjects {
         this.api = api;
     }
 
-    /** Returns whether the cluster has the kind. That is also false while the server of an aggregated API is down. */
+    /** Returns whether the cluster has the kind. */
     public boolean serves(String apiVersion, String kind) throws IOException {
         return kinds(apiVersion).containsKey(kind);
     }
@@ -91,7 +91,7 @@ public final class ServerObjects {
 
     /** Returns what {@link #apply} would, without changing anything. */
     public Reply dryRun(ChartObject object, MemoryBudget budget) throws IOException {
-        return apply(object, APPLY + "&dryRun=All", budget);
+        return apply(object, APPLY + "&dryRun=All&timeout=10s", budget); // ends before the client gives up on a webhook
     }
 
     private Reply apply(ChartObject object, String query, MemoryBudget budget) throws IOException {
@@ -137,8 +137,11 @@ public final class ServerObjects {
     private Map<String, Kind> discover(String apiVersion) throws IOException {
         Map<String, Kind> kinds = new HashMap<>();
         try (MemoryBudget budget = MemoryBudget.open("The kinds of " + apiVersion)) {
-            for (JsonNode resource :
-                    send(request(root(apiVersion)), budget).body().path("resources")) {
+            Reply reply = send(request(root(apiVersion)), budget);
+            if (!reply.succeeded() && !reply.isNotFound()) {
+                throw new IOException("Cannot list the kinds of " + apiVersion + ": " + reply.message());
+            }
+            for (JsonNode resource : reply.body().path("resources")) {
                 String name = resource.path("name").asText();
                 if (!name.contains("/")) { // not a subresource
                     kinds.put(

@@ -239,6 +239,10 @@ public final class OperationSteps implements StepAction<Task> {
         }
         claims.retain(state.application().claims(), attempt);
         claims.rebind(previous.rendered().claims().keySet(), attempt);
+        if (releases.isReadable(state.revisions().get(0))) {
+            new Definitions(kubernetes.api(), attempt)
+                    .keep(releases.read(state.revisions().get(0)).rendered());
+        }
         helm.rollback(
                 task.release(),
                 previous.number(),

@@ -3,7 +3,6 @@ package org.bowline.applications.plan;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
@@ -13,6 +12,7 @@ import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.state.ReleaseState;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
@@ -49,14 +49,17 @@ public final class ClusterCheck {
     /**
      * Renders a chart with its definitions, submits all objects as a dry run, and adds the findings to the plan.
      *
+     * @param version the chart's version
      * @param templates the number of objects that {@link #render} has returned
      */
-    Checked dryRun(PlanBuilder plan, Helm.Input input, boolean upgrade, int templates) throws IOException {
-        Optional<String> newNamespace = Optional.of(input.release().namespace());
-        if (kubernetes.state().namespaces().get(input.release().namespace()).isPresent()) {
-            newNamespace = Optional.empty();
-        }
-        DryRun dryRun = new DryRun(new ServerObjects(kubernetes.api()), plan.action(), newNamespace);
+    Checked dryRun(PlanBuilder plan, ReleaseState state, Helm.Input input, String version, int templates)
+            throws IOException {
+        boolean upgrade = state.deployed() > 0;
+        boolean newNamespace =
+                kubernetes.state().namespaces().get(input.release().namespace()).isEmpty();
+        ServerObjects server = new ServerObjects(kubernetes.api());
+        DefinitionCheck definitions = new DefinitionCheck(server, plan, version);
+        DryRun dryRun = new DryRun(server, plan, definitions, newNamespace);
         Rendered all;
         try {
             all = helm.renderWithDefinitions(input, upgrade, dryRun);
@@ -64,11 +67,12 @@ public final class ClusterCheck {
             throw refusal(e);
         }
         int count = Math.max(0, all.resources().size() - templates);
-        List<ObjectKey> definitions =
-                all.resources().stream().limit(count).map(Resource::key).toList();
-        List<ObjectKey> applied = plan.listDefinitions(definitions, dryRun.definitions());
+        List<ObjectKey> applied = definitions.report(
+                all.resources().stream().limit(count).map(Resource::key).toList());
         Checked checked = new Checked(all.skip(count), applied);
-        dryRun.report(plan, new Revision(0, "", "", "", "", input.values(), checked.rendered()), applied);
+        boolean foreign =
+                upgrade && state.application().creatorOf(state.deployed()).isEmpty();
+        dryRun.report(new Revision(0, "", version, "", "", input.values(), checked.rendered()), applied, foreign);
         return checked;
     }
 

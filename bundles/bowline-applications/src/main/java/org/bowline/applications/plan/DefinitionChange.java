@@ -12,9 +12,10 @@ import java.util.TreeMap;
  *
  * @param removed the first few versions and fields that the cluster has and the chart does not, such as
  *     {@code v1.spec.size}. Kubernetes prunes such a field from existing objects
+ * @param dropsVersion whether a version is no longer served
  */
-record DefinitionChange(Effect effect, List<String> removed) {
-    static final DefinitionChange NEW = new DefinitionChange(Effect.CREATED, List.of());
+record DefinitionChange(Effect effect, List<String> removed, boolean dropsVersion) {
+    static final DefinitionChange NEW = new DefinitionChange(Effect.CREATED, List.of(), false);
     private static final int MAX_REMOVED = 5;
 
     enum Effect {
@@ -26,7 +27,7 @@ record DefinitionChange(Effect effect, List<String> removed) {
     /** Compares two definitions as the API server returns them, which includes its defaults. */
     static DefinitionChange between(JsonNode current, JsonNode next) {
         if (current.path("spec").equals(next.path("spec"))) {
-            return new DefinitionChange(Effect.UNCHANGED, List.of());
+            return new DefinitionChange(Effect.UNCHANGED, List.of(), false);
         }
         Map<String, JsonNode> nextSchemas = schemas(next);
         List<String> removed = new ArrayList<>();
@@ -34,13 +35,18 @@ record DefinitionChange(Effect effect, List<String> removed) {
                 .forEach((version, schema) -> addRemoved(
                         version, schema, nextSchemas.getOrDefault(version, MissingNode.getInstance()), removed));
         return new DefinitionChange(
-                Effect.UPDATED, removed.stream().limit(MAX_REMOVED).toList());
+                Effect.UPDATED,
+                removed.stream().limit(MAX_REMOVED).toList(),
+                !nextSchemas.keySet().containsAll(schemas(current).keySet()));
     }
 
+    /** Returns the schema of each served version. */
     private static Map<String, JsonNode> schemas(JsonNode definition) {
         Map<String, JsonNode> schemas = new TreeMap<>();
         for (JsonNode version : definition.at("/spec/versions")) {
-            schemas.put(version.path("name").asText(), version.at("/schema/openAPIV3Schema"));
+            if (version.path("served").asBoolean()) {
+                schemas.put(version.path("name").asText(), version.at("/schema/openAPIV3Schema"));
+            }
         }
         return schemas;
     }

@@ -1,16 +1,12 @@
 package org.bowline.applications.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,7 +17,6 @@ import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
-import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.values.Redactor;
 import org.bowline.base.application.Manifests;
@@ -36,9 +31,11 @@ final class DryRun implements Handler<ChartObject> {
     private static final String EMPTY_NAMESPACE = "kube-public";
 
     private static final int UNPROCESSABLE = 422;
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(1); // webhooks can be slow
     private static final int MAX_FINDINGS = 10;
     private static final int MAX_MESSAGE = 400; // characters
-    private static final Pattern IMMUTABLE = Pattern.compile("immutable|updates to statefulset spec|may not change");
+    private static final Pattern IMMUTABLE =
+            Pattern.compile("immutable|updates to statefulset spec|(may not|cannot) change|pod updates may not");
     private static final Pattern MISSING_DEPENDENCY = Pattern.compile("looking up service account|no PriorityClass");
 
     private record Rejection(ObjectKey object, int status, String message) {
@@ -54,18 +51,19 @@ final class DryRun implements Handler<ChartObject> {
     }
 
     private final ServerObjects server;
-    private final Action action;
-    private final Optional<String> newNamespace;
+    private final PlanBuilder plan;
+    private final DefinitionCheck definitions;
+    private final boolean newNamespace;
+    private final long started = System.nanoTime();
     private final List<Rejection> rejections = new ArrayList<>();
-    private final Map<ObjectKey, DefinitionChange> changes = new LinkedHashMap<>();
-    // By Kind.group.
-    private final Map<String, ObjectKey> changedKinds = new HashMap<>();
-    private final Map<String, ObjectKey> unknownKinds = new TreeMap<>();
+    private final Map<String, ObjectKey> unknownKinds = new TreeMap<>(); // by Kind.group
+    private int skipped;
 
-    /** @param newNamespace the release's namespace, if that does not exist yet */
-    DryRun(ServerObjects server, Action action, Optional<String> newNamespace) {
+    /** @param newNamespace whether the release's namespace does not exist yet */
+    DryRun(ServerObjects server, PlanBuilder plan, DefinitionCheck definitions, boolean newNamespace) {
         this.server = server;
-        this.action = action;
+        this.plan = plan;
+        this.definitions = definitions;
         this.newNamespace = newNamespace;
     }
 
@@ -74,91 +72,93 @@ final class DryRun implements Handler<ChartObject> {
     public void accept(ChartObject object) throws IOException {
         List<String> events = Manifests.hookEvents(object.tree());
         boolean hook = !events.isEmpty();
-        if (object.key().name().isEmpty() || (hook && Collections.disjoint(events, action.hookEvents()))) {
+        if (object.key().name().isEmpty()
+                || (hook && Collections.disjoint(events, plan.action().hookEvents()))) {
             return;
         }
         String kind = object.key().kind() + "." + object.apiVersion().replaceFirst("/.*", "");
-        if (server.serves(object.apiVersion(), object.key().kind())) {
-            if (!changedKinds.containsKey(kind)) { // otherwise, the server would check it against the old schema
-                submit(object, hook);
+        if (!server.serves(object.apiVersion(), object.key().kind())) {
+            if (!hook) { // an earlier hook may install the definition
+                unknownKinds.putIfAbsent(kind, object.key());
             }
-        } else if (!hook) { // an earlier hook may install the definition
-            unknownKinds.putIfAbsent(kind, object.key());
+        } else if (object.key().kind().equals(ObjectKey.DEFINITION)) {
+            submitDefinition(object);
+        } else if (rejections.size() >= MAX_FINDINGS || System.nanoTime() - started > TIME_LIMIT.toNanos()) {
+            skipped++;
+        } else if (!definitions.changes(kind)) { // otherwise, the server would check it against the old schema
+            submit(object, hook);
+        }
+    }
+
+    private void submitDefinition(ChartObject definition) throws IOException {
+        if (definitions.has(definition.key())) {
+            return;
+        }
+        try (MemoryBudget budget = MemoryBudget.open("The definition")) {
+            Reply reply = server.dryRun(definition, budget);
+            Rejection rejection = new Rejection(definition.key(), reply.status(), reply.message());
+            if (reply.succeeded() || DefinitionCheck.lacksStoredVersion(reply)) {
+                definitions.add(definition, reply, budget);
+            } else if (!rejection.isInvalid()) { // without the comparison, it must not be applied
+                throw new IOException(
+                        "Cannot check the definition " + definition.key().name() + ": " + reply.message());
+            } else if (rejections.size() < MAX_FINDINGS) {
+                rejections.add(rejection);
+            }
         }
     }
 
     private void submit(ChartObject object, boolean hook) throws IOException {
-        boolean moved = newNamespace.equals(Optional.of(object.key().namespace()));
+        String namespace = object.key().namespace();
+        boolean moved = newNamespace && namespace.equals(plan.release().namespace());
         try (MemoryBudget budget = MemoryBudget.open("The " + object.key().kind())) {
             Reply reply = server.dryRun(moved ? object.movedTo(EMPTY_NAMESPACE) : object, budget);
-            if (reply.succeeded() && object.key().kind().equals(ObjectKey.DEFINITION)) {
-                compare(object, reply.body(), budget);
-            } else if (!reply.succeeded() && !reply.isNotFound()) { // a missing namespace is a requirement
-                String message = moved
-                        ? reply.message().replace(EMPTY_NAMESPACE, object.key().namespace())
-                        : reply.message();
-                add(new Rejection(object.key(), reply.status(), message), hook);
+            if (reply.succeeded() || reply.isNotFound()) { // a missing namespace is reported as a requirement
+                return;
+            }
+            String message = moved ? reply.message().replace(EMPTY_NAMESPACE, namespace) : reply.message();
+            Rejection rejection = new Rejection(object.key(), reply.status(), message);
+            boolean recreated = hook && rejection.isImmutable();
+            boolean notMoved = moved && message.contains("does not match the namespace"); // it may be a YAML alias
+            if (!recreated && !notMoved && !MISSING_DEPENDENCY.matcher(message).find()) {
+                rejections.add(rejection);
             }
         }
-    }
-
-    private void add(Rejection rejection, boolean hook) {
-        boolean recreated = hook && rejection.isImmutable();
-        if (!recreated && !MISSING_DEPENDENCY.matcher(rejection.message()).find()) {
-            rejections.add(rejection);
-        }
-    }
-
-    private void compare(ChartObject definition, JsonNode next, MemoryBudget budget) throws IOException {
-        Reply current = server.get(definition.apiVersion(), definition.key(), budget);
-        if (!current.succeeded() && !current.isNotFound()) {
-            throw new IOException(
-                    "Cannot read the definition " + definition.key().name() + ": " + current.message());
-        }
-        DefinitionChange change =
-                current.succeeded() ? DefinitionChange.between(current.body(), next) : DefinitionChange.NEW;
-        changes.put(definition.key(), change);
-        if (change.effect() != DefinitionChange.Effect.UNCHANGED) {
-            String kind = next.at("/spec/names/kind").asText() + "."
-                    + next.at("/spec/group").asText();
-            changedKinds.put(kind, definition.key());
-        }
-    }
-
-    /** Returns the changes of the definitions that the server has accepted, including those among the templates. */
-    Map<ObjectKey, DefinitionChange> definitions() {
-        return Collections.unmodifiableMap(changes);
     }
 
     /**
      * Adds the findings to the plan.
      *
-     * @param applied the definitions that are applied before Helm runs
+     * @param applied see {@link DefinitionCheck#report}
+     * @param foreign whether another Helm client has created the installed revision. Helm 3 leaves fields that only a
+     *     real upgrade can remove
      */
-    void report(PlanBuilder plan, Revision to, List<ObjectKey> applied) {
+    void report(Revision to, List<ObjectKey> applied, boolean foreign) {
         Redactor redactor =
                 new Redactor(Stream.concat(plan.from().secrets(), to.secrets()).toList());
-        boolean hasHooks = !to.rendered().hookRuns(action).isEmpty(); // they may delete what cannot be changed
-        rejections.stream()
-                .sorted(Comparator.comparing(rejection -> !rejection.isInvalid()))
-                .limit(MAX_FINDINGS)
-                .forEach(rejection -> {
-                    String subject = "the " + rejection.object().kind() + " "
-                            + rejection.object().name();
-                    String why = DisplayName.sanitise(redactor.apply(rejection.message()), MAX_MESSAGE);
-                    if (rejection.isInvalid() && !(hasHooks && rejection.isImmutable())) {
-                        plan.refuse(ApplicationRefusals.REJECTED, "Kubernetes rejects " + subject + ": " + why);
-                    } else {
-                        plan.warn("Kubernetes may reject " + subject + ": " + why);
-                    }
-                });
-        unknownKinds.forEach((kind, object) -> {
-            if (!changedKinds.containsKey(kind) || !applied.contains(changedKinds.get(kind))) {
-                plan.refuse(
-                        ApplicationRefusals.UNSUPPORTED,
-                        "The cluster does not have the API version of the %s %s, and the chart's crds directory does not add it"
-                                .formatted(object.kind(), object.name()));
+        boolean hasHooks = !to.rendered().hookRuns(plan.action()).isEmpty(); // they may delete what cannot be changed
+        for (Rejection rejection : rejections) {
+            ObjectKey object = rejection.object();
+            String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
+            String text = DisplayName.sanitise(redactor.apply(finding), MAX_MESSAGE);
+            boolean mayBeRenamed = object.name().contains("1"); // Helm renders .Release.Revision as 1 here
+            if (rejection.isInvalid() && !foreign && !(rejection.isImmutable() && (hasHooks || mayBeRenamed))) {
+                plan.refuse(ApplicationRefusals.REJECTED, "Kubernetes rejects " + text);
+            } else {
+                plan.warn("Kubernetes may reject " + text);
             }
-        });
+        }
+        if (skipped > 0) {
+            plan.warn("The dry run ended early, and did not check " + skipped + " objects");
+        }
+        unknownKinds.entrySet().stream()
+                .filter(kind -> !definitions.defines(kind.getKey(), applied))
+                .limit(MAX_FINDINGS)
+                .map(kind -> DisplayName.sanitise(
+                        kind.getValue().kind() + " " + kind.getValue().name(), MAX_MESSAGE))
+                .forEach(object -> plan.refuse(
+                        ApplicationRefusals.UNSUPPORTED,
+                        "The cluster does not have the API version of the " + object
+                                + ", and the chart's crds directory does not add it"));
     }
 }

@@ -1,11 +1,9 @@
 package org.bowline.applications.plan;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,6 +57,10 @@ final class PlanBuilder {
         }
     }
 
+    ReleaseName release() {
+        return release;
+    }
+
     Action action() {
         return action;
     }
@@ -88,37 +90,6 @@ final class PlanBuilder {
     /** See {@link Plan.Builder#include}. */
     void include(Plan other) {
         findings.include(other);
-    }
-
-    /**
-     * Lists the objects in the chart's {@code crds} directories, and returns those to apply. An installation keeps a
-     * definition that has more fields, because another application has probably installed a newer one.
-     *
-     * @param changes what would happen to each definition of the chart, wherever it is
-     */
-    List<ObjectKey> listDefinitions(List<ObjectKey> definitions, Map<ObjectKey, DefinitionChange> changes) {
-        Plan.Builder section = Plan.titled("Definitions").section("Custom resource definitions");
-        List<ObjectKey> applied = new ArrayList<>(definitions);
-        changes.forEach((key, change) -> {
-            String removed = String.join(", ", change.removed());
-            if (change.effect() == DefinitionChange.Effect.UNCHANGED) {
-                applied.remove(key);
-            } else if (!removed.isEmpty() && action == Action.INSTALL && applied.contains(key)) {
-                applied.remove(key);
-                section.warning("The cluster keeps its definition %s, because the chart's lacks %s"
-                        .formatted(key.name(), removed));
-            } else if (removed.isEmpty()) {
-                section.change(key.name(), change.effect().name().toLowerCase(Locale.ROOT));
-            } else {
-                section.change(key.name(), "updated, without " + removed);
-                section.warning("Existing objects of %s lose their values for %s".formatted(key.name(), removed));
-            }
-        });
-        if (!applied.isEmpty()) {
-            section.stays("The definitions in the chart's crds directory stay after a rollback or an uninstallation.");
-        }
-        include(section.build());
-        return applied;
     }
 
     /** Lists volumes with their effect: reused, snapshotted, kept or erased. */

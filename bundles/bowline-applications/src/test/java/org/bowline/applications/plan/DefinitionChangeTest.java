@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DefinitionChangeTest {
     private static JsonNode definition(String version, String spec) throws IOException {
-        String yaml = "spec: {versions: [{name: %s, schema: {openAPIV3Schema: {properties: {spec: %s}}}}]}";
+        String yaml =
+                "spec: {versions: [{name: %s, served: true, schema: {openAPIV3Schema: {properties: {spec: %s}}}}]}";
         try (MemoryBudget budget = MemoryBudget.open("The definition")) {
             return Values.parse(yaml.formatted(version, spec), budget);
         }
@@ -40,5 +41,11 @@ class DefinitionChangeTest {
         assertThat(DefinitionChange.between(current, current).effect()).isEqualTo(DefinitionChange.Effect.UNCHANGED);
         assertThat(DefinitionChange.between(current, definition("v1", "{}")).removed())
                 .containsExactly("v2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.10.0, 1.9.0, true", "v2.0.0, 2.0.0-rc.1, true", "1.0.0+2, 1.0.0+1, false", "1.0.0, '', false"})
+    void onlyANewerChartMayRemoveFields(String version, String installed, boolean newer) {
+        assertThat(DefinitionCheck.isNewer(version, installed)).isEqualTo(newer);
     }
 }

@@ -1,0 +1,167 @@
+package org.bowline.applications.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.plan.Plan;
+import org.bowline.applications.helm.ChartObject;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.ServerObjects;
+import org.bowline.applications.helm.ServerObjects.Reply;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.plan.DefinitionChange.Effect;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which of a chart's CustomResourceDefinitions are applied. Definitions are shared by the whole cluster, so
+ * whenever replacing one could harm, the cluster keeps its own, as it would with Helm alone. Not thread-safe; use it
+ * for one plan.
+ */
+final class DefinitionCheck {
+    private static final Pattern SEMANTIC_VERSION = Pattern.compile("v?(\\d[\\w.]*(-[\\w.-]+)?)(\\+.+)?");
+
+    /**
+     * @param kind the defined kind, as {@code Kind.group}
+     * @param obstacle why the cluster should keep its definition, as a clause; null if it need not
+     */
+    private record Finding(
+            String kind, DefinitionChange change, @Nullable String obstacle) {}
+
+    private final ServerObjects server;
+    private final PlanBuilder plan;
+    private final boolean newerChart;
+    private final Map<ObjectKey, Finding> findings = new LinkedHashMap<>();
+
+    /** @param version the chart's version */
+    DefinitionCheck(ServerObjects server, PlanBuilder plan, String version) {
+        this.server = server;
+        this.plan = plan;
+        newerChart = isNewer(version, plan.from().version());
+    }
+
+    static boolean isNewer(String version, String installed) {
+        Matcher next = SEMANTIC_VERSION.matcher(version);
+        Matcher current = SEMANTIC_VERSION.matcher(installed);
+        return next.matches()
+                && current.matches()
+                && Version.parse(next.group(1)).compareTo(Version.parse(current.group(1))) > 0;
+    }
+
+    /** Returns whether an earlier subchart has a definition with that name. Only that one is applied. */
+    boolean has(ObjectKey definition) {
+        return findings.containsKey(definition);
+    }
+
+    /** Returns whether the server has rejected a definition only because the cluster's has further versions. */
+    static boolean lacksStoredVersion(Reply dryRun) {
+        return dryRun.message().contains("status.storedVersions");
+    }
+
+    /**
+     * Compares a definition with the cluster's. Blocks on the API server.
+     *
+     * @param dryRun a success, unless it {@linkplain #lacksStoredVersion lacks a stored version}
+     */
+    void add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
+        JsonNode next = dryRun.succeeded() ? dryRun.body() : definition.tree();
+        String kind = next.at("/spec/names/kind").asText();
+        String qualified = kind + "." + next.at("/spec/group").asText();
+        Reply current = server.get(definition.apiVersion(), definition.key(), budget);
+        if (current.isNotFound()) {
+            findings.put(definition.key(), new Finding(qualified, DefinitionChange.NEW, null));
+            return;
+        }
+        if (!current.succeeded()) {
+            throw new IOException(
+                    "Cannot read the definition " + definition.key().name() + ": " + current.message());
+        }
+        DefinitionChange change = DefinitionChange.between(current.body(), next);
+        String obstacle = dryRun.succeeded()
+                ? obstacle(current.body(), kind, change)
+                : "the chart's lacks a version in which objects have been stored";
+        findings.put(definition.key(), new Finding(qualified, change, obstacle));
+    }
+
+    private @Nullable String obstacle(JsonNode current, String kind, DefinitionChange change) {
+        String owner = current.at("/metadata/annotations")
+                .path("meta.helm.sh/release-name")
+                .asText();
+        if (!owner.isEmpty() && !owner.equals(plan.release().name())) {
+            return "it belongs to the release " + owner;
+        }
+        // Helm cannot upgrade or uninstall a revision that has an object of a version that is not served.
+        boolean inUse =
+                change.dropsVersion() && !plan.from().rendered().ofKind(kind).isEmpty();
+        if (inUse || (!change.removed().isEmpty() && !newerChart)) {
+            return "the chart's lacks " + String.join(", ", change.removed());
+        }
+        return null;
+    }
+
+    /** Returns whether the chart has a new or changed definition of a kind, given as {@code Kind.group}. */
+    boolean changes(String kind) {
+        return findings.values().stream()
+                .anyMatch(finding ->
+                        finding.kind().equals(kind) && finding.change().effect() != Effect.UNCHANGED);
+    }
+
+    /** Returns whether one of the applied objects defines a kind. */
+    boolean defines(String kind, List<ObjectKey> applied) {
+        return applied.stream()
+                .map(findings::get)
+                .anyMatch(finding -> finding != null && finding.kind().equals(kind));
+    }
+
+    /**
+     * Adds the changes to the plan, and returns the objects to apply before Helm runs.
+     *
+     * @param inDirectory the objects in the chart's {@code crds} directories; Helm applies the other definitions
+     */
+    List<ObjectKey> report(List<ObjectKey> inDirectory) {
+        Plan.Builder section = Plan.titled("Definitions").section("Custom resource definitions");
+        Set<ObjectKey> applied = new LinkedHashSet<>();
+        if (plan.action() == Action.INSTALL) { // Helm allows any kind in that directory
+            inDirectory.stream()
+                    .filter(key -> !key.kind().equals(ObjectKey.DEFINITION))
+                    .forEach(applied::add);
+        }
+        findings.forEach((key, finding) -> {
+            if (finding.change().effect() == Effect.UNCHANGED) {
+                return;
+            }
+            boolean own = inDirectory.contains(key);
+            if (own && finding.obstacle() != null) {
+                section.warning("The cluster keeps its definition " + key.name() + ", because " + finding.obstacle());
+                return;
+            }
+            if (own) {
+                applied.add(key);
+            }
+            describe(section, key.name(), finding.change());
+        });
+        if (!applied.isEmpty()) {
+            section.stays("The definitions in the chart's crds directory stay after a rollback or an uninstallation.");
+        }
+        plan.include(section.build());
+        return List.copyOf(applied);
+    }
+
+    private static void describe(Plan.Builder section, String name, DefinitionChange change) {
+        String removed = String.join(", ", change.removed());
+        if (removed.isEmpty()) {
+            section.change(name, change.effect().name().toLowerCase(Locale.ROOT));
+        } else {
+            section.change(name, "updated, without " + removed);
+            section.warning("Existing objects of " + name + " lose their values for " + removed);
+        }
+    }
+}
