@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 import org.bowline.base.application.Requirement;
-import org.bowline.base.application.Requirement.Type;
 import org.bowline.base.application.Requirements;
 
 /** Collects what a rendered chart needs from the site, so that the user learns it before the trip. Not thread-safe. */
 final class SiteRequirements {
     /** Every site has these. Helm renders for the namespace {@code default}. */
-    private static final Set<Requirement> PROVIDED =
-            Set.of(new Requirement(Type.STORAGE_CLASS, "local"), new Requirement(Type.NAMESPACE, "kube-system"));
+    private static final Set<Requirement> PROVIDED = Set.of(
+            new Requirement(Requirement.Type.STORAGE_CLASS, "local"),
+            new Requirement(Requirement.Type.NAMESPACE, "kube-system"));
 
     private static final Pattern COMMON_RESOURCE = Pattern.compile("(cpu|memory|ephemeral-storage)=.*");
     private static final Pattern BUILT_IN_GROUP = Pattern.compile("[^.]*|(?!gateway\\.|snapshot\\.).*\\.k8s\\.io");
@@ -46,7 +46,7 @@ final class SiteRequirements {
         List<String> unmet = new ArrayList<>();
         for (Requirement requirement : requirements) {
             boolean common = PROVIDED.contains(requirement)
-                    || (requirement.type() == Type.NODE_RESOURCE
+                    || (requirement.type() == Requirement.Type.NODE_RESOURCE
                             && COMMON_RESOURCE.matcher(requirement.value()).matches());
             if (!common && !requirement.isMetBy(namesByKind)) {
                 unmet.add(requirement.describe() + remark(requirement.type()));
@@ -60,7 +60,7 @@ final class SiteRequirements {
         return unmet;
     }
 
-    private static String remark(Type type) {
+    private static String remark(Requirement.Type type) {
         return switch (type) {
             case STORAGE_CLASS, INGRESS_CLASS, RUNTIME_CLASS, METRICS, LOAD_BALANCER_CLASS, VOLUME_FEATURE ->
                 " (not included in Bowline)";

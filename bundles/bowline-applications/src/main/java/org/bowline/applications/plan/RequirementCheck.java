@@ -20,7 +20,6 @@ import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.base.application.Requirement;
-import org.bowline.base.application.Requirement.Type;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 
@@ -33,7 +32,8 @@ final class RequirementCheck {
     private static final int MAX_FINDINGS = 20;
 
     /** Helm would wait for these until its timeout. */
-    private static final Set<Type> FATAL = Set.of(Type.STORAGE_CLASS, Type.LOAD_BALANCER_PORT);
+    private static final Set<Requirement.Type> FATAL =
+            Set.of(Requirement.Type.STORAGE_CLASS, Requirement.Type.LOAD_BALANCER_PORT);
 
     private record Need(Resource resource, Requirement requirement) {
         String describe(Shortfall shortfall) {
@@ -105,7 +105,8 @@ final class RequirementCheck {
             Set<Requirement> inNamespace = seen.computeIfAbsent(resource.namespace(), key -> new HashSet<>());
             for (Requirement requirement : resource.requirements()) {
                 boolean first = inNamespace.add(requirement);
-                if ((first || requirement.type() == Type.LOAD_BALANCER_PORT) && !requirement.isMetBy(names)) {
+                if ((first || requirement.type() == Requirement.Type.LOAD_BALANCER_PORT)
+                        && !requirement.isMetBy(names)) {
                     needs.add(new Need(resource, requirement));
                 }
             }
@@ -140,7 +141,7 @@ final class RequirementCheck {
     }
 
     private boolean exists(Resource resource, Requirement requirement) throws IOException {
-        Type type = requirement.type();
+        Requirement.Type type = requirement.type();
         return objects.exists(type.apiVersion(), new ObjectKey(type.kind(), resource.namespace(), requirement.value()));
     }
 

@@ -72,7 +72,8 @@ public record Requirement(Type type, String value) {
             return true; // the class of such a volume need not exist
         }
         Set<String> names = type.kind.isEmpty() ? Set.of() : namesByKind.getOrDefault(type.kind, Set.of());
-        return type == Type.INGRESS_CLASS && value.isEmpty() ? !names.isEmpty() : names.contains(value);
+        boolean anyName = type == Type.INGRESS_CLASS && value.isEmpty();
+        return anyName ? !names.isEmpty() : names.contains(value);
     }
 
     /** Returns a phrase that can follow "needs", such as "the StorageClass fast". It is safe to print. */

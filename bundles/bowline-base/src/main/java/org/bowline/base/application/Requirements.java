@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.bowline.base.application.Requirement.Type;
 
 /** Finds the {@link Requirement}s of one untrusted object. Custom resources have none. */
 public final class Requirements {
@@ -18,11 +17,11 @@ public final class Requirements {
 
     /** Kubernetes creates these in every cluster or namespace. */
     private static final Set<Requirement> BUILT_IN = Set.of(
-            new Requirement(Type.SERVICE_ACCOUNT, "default"),
-            new Requirement(Type.CONFIG_MAP, "kube-root-ca.crt"),
-            new Requirement(Type.PRIORITY_CLASS, "system-node-critical"),
-            new Requirement(Type.PRIORITY_CLASS, "system-cluster-critical"),
-            new Requirement(Type.NODE_LABEL, "kubernetes.io/os=linux"));
+            new Requirement(Requirement.Type.SERVICE_ACCOUNT, "default"),
+            new Requirement(Requirement.Type.CONFIG_MAP, "kube-root-ca.crt"),
+            new Requirement(Requirement.Type.PRIORITY_CLASS, "system-node-critical"),
+            new Requirement(Requirement.Type.PRIORITY_CLASS, "system-cluster-critical"),
+            new Requirement(Requirement.Type.NODE_LABEL, "kubernetes.io/os=linux"));
 
     private final Set<Requirement> found = new LinkedHashSet<>();
 
@@ -37,28 +36,30 @@ public final class Requirements {
         Requirements requirements = new Requirements();
         requirements.addObject(object);
         requirements.addPod(Manifests.podSpec(object));
-        requirements.found.remove(new Requirement(Type.NAMESPACE, releaseNamespace));
+        requirements.found.remove(new Requirement(Requirement.Type.NAMESPACE, releaseNamespace));
         requirements.found.removeAll(BUILT_IN);
         return List.copyOf(requirements.found);
     }
 
     private void addObject(JsonNode object) {
         JsonNode spec = object.path("spec");
-        addIfSet(Type.NAMESPACE, object.at("/metadata/namespace"));
+        addIfSet(Requirement.Type.NAMESPACE, object.at("/metadata/namespace"));
         switch (object.path("kind").asText()) {
             case "PersistentVolumeClaim" -> addClaim(spec);
             case "Service" -> addService(spec);
             case "Ingress" -> {
                 JsonNode annotation = object.at("/metadata/annotations").path("kubernetes.io/ingress.class");
-                add(Type.INGRESS_CLASS, spec.path("ingressClassName").asText(annotation.asText("")));
+                add(
+                        Requirement.Type.INGRESS_CLASS,
+                        spec.path("ingressClassName").asText(annotation.asText("")));
             }
             case "HorizontalPodAutoscaler" -> addMetrics(spec.path("metrics"));
-            case "NetworkPolicy" -> add(Type.NETWORK_POLICY, "");
+            case "NetworkPolicy" -> add(Requirement.Type.NETWORK_POLICY, "");
             case "Deployment", "StatefulSet" -> {
                 spec.path("volumeClaimTemplates").forEach(template -> addClaim(template.path("spec")));
                 if (spec.path("replicas").asInt() > 1 && avoidsItsOwnPods(spec.path("template"))) {
                     add(
-                            Type.SEPARATE_NODES,
+                            Requirement.Type.SEPARATE_NODES,
                             String.valueOf(spec.path("replicas").asInt()));
                 }
             }
@@ -71,14 +72,14 @@ public final class Requirements {
             return;
         }
         if (claim.hasNonNull("storageClassName")) {
-            add(Type.STORAGE_CLASS, claim.get("storageClassName").asText());
+            add(Requirement.Type.STORAGE_CLASS, claim.get("storageClassName").asText());
         }
         if (claim.path("volumeMode").asText().equals("Block")) {
-            add(Type.VOLUME_FEATURE, "volumeMode: Block");
+            add(Requirement.Type.VOLUME_FEATURE, "volumeMode: Block");
         }
         for (String field : List.of("selector", "dataSource", "dataSourceRef")) {
             if (claim.path(field).isObject()) {
-                add(Type.VOLUME_FEATURE, field);
+                add(Requirement.Type.VOLUME_FEATURE, field);
             }
         }
     }
@@ -88,12 +89,12 @@ public final class Requirements {
             return;
         }
         if (service.hasNonNull("loadBalancerClass")) {
-            addIfSet(Type.LOAD_BALANCER_CLASS, service.get("loadBalancerClass"));
+            addIfSet(Requirement.Type.LOAD_BALANCER_CLASS, service.get("loadBalancerClass"));
             return;
         }
         for (JsonNode port : service.path("ports")) {
             add(
-                    Type.LOAD_BALANCER_PORT,
+                    Requirement.Type.LOAD_BALANCER_PORT,
                     port.path("port").asText() + "/" + port.path("protocol").asText("TCP"));
         }
     }
@@ -101,10 +102,12 @@ public final class Requirements {
     /** An autoscaler without a list of metrics uses the CPU. */
     private void addMetrics(JsonNode metrics) {
         if (metrics.isEmpty()) {
-            add(Type.METRICS, RESOURCE_METRICS);
+            add(Requirement.Type.METRICS, RESOURCE_METRICS);
         }
         for (JsonNode metric : metrics) {
-            add(Type.METRICS, OTHER_METRICS.getOrDefault(metric.path("type").asText(), RESOURCE_METRICS));
+            add(
+                    Requirement.Type.METRICS,
+                    OTHER_METRICS.getOrDefault(metric.path("type").asText(), RESOURCE_METRICS));
         }
     }
 
@@ -131,14 +134,15 @@ public final class Requirements {
     }
 
     private void addPod(JsonNode pod) {
-        addIfSet(Type.SERVICE_ACCOUNT, pod.path("serviceAccountName"));
-        addIfSet(Type.PRIORITY_CLASS, pod.path("priorityClassName"));
-        addIfSet(Type.RUNTIME_CLASS, pod.path("runtimeClassName"));
-        pod.path("nodeSelector").forEachEntry((label, value) -> add(Type.NODE_LABEL, label + "=" + value.asText()));
+        addIfSet(Requirement.Type.SERVICE_ACCOUNT, pod.path("serviceAccountName"));
+        addIfSet(Requirement.Type.PRIORITY_CLASS, pod.path("priorityClassName"));
+        addIfSet(Requirement.Type.RUNTIME_CLASS, pod.path("runtimeClassName"));
+        pod.path("nodeSelector")
+                .forEachEntry((label, value) -> add(Requirement.Type.NODE_LABEL, label + "=" + value.asText()));
         for (JsonNode volume : pod.path("volumes")) {
-            addUnlessOptional(Type.SECRET, volume.path("secret"), "secretName");
-            addUnlessOptional(Type.CONFIG_MAP, volume.path("configMap"), "name");
-            addIfSet(Type.CLAIM, volume.at("/persistentVolumeClaim/claimName"));
+            addUnlessOptional(Requirement.Type.SECRET, volume.path("secret"), "secretName");
+            addUnlessOptional(Requirement.Type.CONFIG_MAP, volume.path("configMap"), "name");
+            addIfSet(Requirement.Type.CLAIM, volume.at("/persistentVolumeClaim/claimName"));
             addClaim(volume.at("/ephemeral/volumeClaimTemplate/spec"));
         }
         for (String list : List.of("initContainers", "containers")) {
@@ -150,38 +154,38 @@ public final class Requirements {
 
     private void addContainer(JsonNode container, boolean hostNetwork) {
         for (JsonNode variable : container.path("env")) {
-            addUnlessOptional(Type.SECRET, variable.at("/valueFrom/secretKeyRef"), "name");
-            addUnlessOptional(Type.CONFIG_MAP, variable.at("/valueFrom/configMapKeyRef"), "name");
+            addUnlessOptional(Requirement.Type.SECRET, variable.at("/valueFrom/secretKeyRef"), "name");
+            addUnlessOptional(Requirement.Type.CONFIG_MAP, variable.at("/valueFrom/configMapKeyRef"), "name");
         }
         for (JsonNode source : container.path("envFrom")) {
-            addUnlessOptional(Type.SECRET, source.path("secretRef"), "name");
-            addUnlessOptional(Type.CONFIG_MAP, source.path("configMapRef"), "name");
+            addUnlessOptional(Requirement.Type.SECRET, source.path("secretRef"), "name");
+            addUnlessOptional(Requirement.Type.CONFIG_MAP, source.path("configMapRef"), "name");
         }
         for (JsonNode port : container.path("ports")) {
             if (!hostNetwork && port.path("hostPort").asInt() > 0) {
-                addIfSet(Type.HOST_PORT, port.get("hostPort"));
+                addIfSet(Requirement.Type.HOST_PORT, port.get("hostPort"));
             }
         }
         Map<String, String> requests = new TreeMap<>();
         for (String field : List.of("limits", "requests")) { // a limit is the default for its request
             container.path("resources").path(field).forEachEntry((name, size) -> requests.put(name, size.asText("0")));
         }
-        requests.forEach((name, size) -> add(Type.NODE_RESOURCE, name + "=" + size));
+        requests.forEach((name, size) -> add(Requirement.Type.NODE_RESOURCE, name + "=" + size));
     }
 
-    private void addUnlessOptional(Type type, JsonNode reference, String field) {
+    private void addUnlessOptional(Requirement.Type type, JsonNode reference, String field) {
         if (!reference.path("optional").asBoolean()) {
             addIfSet(type, reference.path(field));
         }
     }
 
-    private void addIfSet(Type type, JsonNode value) {
+    private void addIfSet(Requirement.Type type, JsonNode value) {
         if (!value.asText("").isEmpty()) {
             add(type, value.asText());
         }
     }
 
-    private void add(Type type, String value) {
+    private void add(Requirement.Type type, String value) {
         found.add(new Requirement(type, value));
     }
 }
