@@ -1,0 +1,134 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bowline.itests.ExternalProgram;
+import org.bowline.itests.TestAgents;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** Charts that Helm alone reports as installed although they do not work, or that block their own correction. */
+class ChartCasesLongIT extends ApplicationScenario {
+    private static final String BALANCER =
+            "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: LoadBalancer, ports: [{port: %d}]}}";
+
+    @BeforeAll
+    void start() throws IOException {
+        site = TestAgents.kubernetesSite(1);
+        rest().post("/leader", Map.of());
+        String bundle = site.upload(Inputs.bundle(Inputs.VERSION));
+        site.createCluster(site.planCluster(bundle, site.agents(), List.of(), Map.of("virtual-ip", site.virtualIp())));
+        site.upload(Inputs.busybox());
+        uploadChart("1.0.0", "size: {type: integer}");
+    }
+
+    private void uploadChart(String version, String fields) throws IOException {
+        Path directory = site.lab().directory();
+        Path chart = directory.resolve("kinds-" + version);
+        Path source = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/kinds");
+        ExternalProgram.run("cp", "-r", source.toString(), chart.toString());
+        Files.writeString(Files.createDirectories(chart.resolve("crds")).resolve("queue.yaml"), """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: queues.example.com}
+                spec:
+                  group: example.com
+                  scope: Namespaced
+                  names: {kind: Queue, plural: queues}
+                  versions:
+                    - name: v1
+                      served: true
+                      storage: true
+                      schema: {openAPIV3Schema: {type: object, properties: {%s}}}
+                """.formatted(fields));
+        site.helm("package", chart.toString(), "--version", version, "--destination", directory.toString());
+        site.upload(directory.resolve("kinds-" + version + ".tgz"));
+    }
+
+    private String install(int exitCode, String name, String values) throws Exception {
+        return shell(exitCode, "app:install kinds:1.0.0 --name " + name + " --timeout 30 -y --values -", values);
+    }
+
+    private String upgrade(int exitCode, String name, String values) throws Exception {
+        return shell(exitCode, "app:upgrade " + name + " --timeout 30 -y --values -", values);
+    }
+
+    private String variable(String namespace, String name) throws IOException {
+        return site.kubectl("exec", "-n", namespace, "main-0", "--", "/bin/busybox", "sh", "-c", "echo $" + name)
+                .strip();
+    }
+
+    @Test
+    @Order(1)
+    void aDaemonSetThatExitsIsNeitherInstalledNorUpgraded() throws Exception {
+        assertThat(install(REFUSED, "daemon", "script: exit 1")).contains("exited with code 1", "removed again");
+
+        install(0, "daemon", "script: null");
+
+        assertThat(upgrade(REFUSED, "daemon", "script: /bin/busybox sleep 2; exit 1"))
+                .contains("Rolled back");
+        eventually(() -> assertThat(status("daemon").path("health").asText()).isEqualTo("healthy"));
+    }
+
+    @Test
+    @Order(2)
+    void aPodThatChangesOnlyOnDeleteRunsTheNewRevisionWithItsOwnSecret() throws Exception {
+        install(0, "set", """
+                kind: StatefulSet
+                strategy: OnDelete
+                env: [{name: A_PASSWORD, value: first-secret}, {name: B_PASSWORD, value: second-secret}]""");
+
+        upgrade(0, "set", "env: [{name: B_PASSWORD, value: '********'}]");
+
+        assertThat(variable("set", "A_PASSWORD")).isEmpty();
+        assertThat(variable("set", "B_PASSWORD")).isEqualTo("second-secret");
+    }
+
+    @Test
+    @Order(3)
+    void aFailedHookDoesNotBlockTheCorrectedOne() throws Exception {
+        assertThat(upgrade(REFUSED, "set", "hook: 'false'")).contains("migrate", "Rolled back");
+
+        upgrade(0, "set", "hook: 'true'");
+    }
+
+    @Test
+    @Order(4)
+    void aDefinitionIsUpgradedBeforeItsObjects() throws Exception {
+        uploadChart("2.0.0", "size: {type: integer}, colour: {type: string}");
+        String queue = "objects: [{apiVersion: example.com/v1, kind: Queue, metadata: {name: orders}, colour: red}]";
+
+        assertThat(shell(0, "app:upgrade set --to 2.0.0 -y --values -", queue)).contains("queues.example.com");
+
+        upgrade(0, "daemon", "hook: ''");
+        assertThat(get("queue orders -n set").path("colour").asText()).isEqualTo("red");
+    }
+
+    @Test
+    @Order(5)
+    void aPlanReportsWhatCannotWork() throws Exception {
+        upgrade(0, "daemon", "objects: [" + BALANCER.formatted(80) + "]");
+        upgrade(0, "daemon", "hook: ''");
+
+        assertThat(install(REFUSED, "other", "objects: [" + BALANCER.formatted(80) + "]"))
+                .contains("daemon/web");
+        assertThat(install(REFUSED, "other", "objects: [" + BALANCER.formatted(6443) + "]"))
+                .contains("the hosts");
+        assertThat(install(REFUSED, "other", "strategy: Sometimes")).contains("Kubernetes rejects", "updateStrategy");
+        assertThat(get("namespaces").findValuesAsText("name")).doesNotContain("other");
+
+        String ingress = """
+                objects:
+                  - apiVersion: networking.k8s.io/v1
+                    kind: Ingress
+                    metadata: {name: site}
+                    spec: {ingressClassName: nginx, defaultBackend: {service: {name: web, port: {number: 80}}}}""";
+        assertThat(shell(0, "app:upgrade daemon --dry-run --values -", ingress)).contains("IngressClass nginx");
+    }
+}

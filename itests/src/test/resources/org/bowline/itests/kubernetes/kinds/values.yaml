@@ -1,0 +1,6 @@
+image: example.com/busybox:1
+kind: DaemonSet
+strategy: RollingUpdate
+script: exec /bin/busybox sleep 9999
+hook: ""
+objects: []
