@@ -2,6 +2,7 @@ package org.bowline.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,6 +117,14 @@ class ClusterCheckApiIT extends ModuleFixture {
         complete(applications.upgrade(shop, request("1.0.0", "text: changed", 120), USER));
 
         assertThat(liveDefinition()).contains("\"name\":\"v2\"");
+
+        String unserved =
+                definition(SIZE).replace("storage: true", "storage: false").replace("served: true", "served: false");
+        addPackage("3.0.0", unserved + second, "");
+        Plan withoutInstalledVersion =
+                applications.upgrade(shop, request("3.0.0", "", 120), USER).plan();
+        assertThat(definitionChanges(withoutInstalledVersion)).isEmpty();
+        assertThat(withoutInstalledVersion.warnings()).anyMatch(text -> text.contains("lacks v1"));
     }
 
     @Test
@@ -155,6 +164,19 @@ class ClusterCheckApiIT extends ModuleFixture {
         complete(upgrade(""));
 
         assertThat(liveDefinition()).isNotNull().doesNotContain("deletionTimestamp");
+    }
+
+    @Test
+    void theDefinitionOfAnotherReleaseIsNotChanged() throws IOException {
+        ObjectNode owned = Fixtures.object(ObjectNode.class, definition(SIZE));
+        owned.withObject("/metadata/annotations").put("meta.helm.sh/release-name", "operator");
+        api.raw("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", "POST", owned.toString());
+        addPackage("1.0.0", definition(SIZE_AND_COLOUR), "");
+
+        Plan plan = install("").plan();
+
+        assertThat(definitionChanges(plan)).isEmpty();
+        assertThat(plan.warnings()).anyMatch(text -> text.contains("the release operator"));
     }
 
     @Test
