@@ -57,7 +57,9 @@ public final class TestContent implements Images {
             metadata: {name: db}
             spec:
               replicas: {{ .Values.replicas }}
-              updateStrategy: {type: {{ .Values.strategy | default "RollingUpdate" }}}
+              {{- with .Values.strategy }}
+              updateStrategy: {type: {{ . }}}
+              {{- end }}
               selector: {matchLabels: {app: db}}
               template:
                 metadata: {labels: {app: db, mode: {{ .Values.mode }}}}
