@@ -94,10 +94,8 @@ class ClusterCheckApiIT extends ModuleFixture {
         addPackage("3.0.0", definition(SIZE), queue("size: 1"));
         Plan removal =
                 applications.upgrade(shop, request("3.0.0", "", 120), USER).plan();
-        assertThat(removal.warnings()).anyMatch(text -> text.contains("lose") && text.contains("v1.spec.colour"));
-        Plan downgrade =
-                applications.upgrade(shop, request("1.0.0", "", 120), USER).plan();
-        assertThat(definitionChanges(downgrade)).isEmpty();
+        assertThat(removal.warnings()).anyMatch(text -> text.contains("keeps") && text.contains("v1.spec.colour"));
+        assertThat(definitionChanges(removal)).isEmpty();
 
         complete(uninstall());
         complete(install(""));
@@ -164,6 +162,18 @@ class ClusterCheckApiIT extends ModuleFixture {
         complete(upgrade(""));
 
         assertThat(liveDefinition()).isNotNull().doesNotContain("deletionTimestamp");
+    }
+
+    @Test
+    void aKeptDefinitionSurvivesItsMoveFromTheTemplatesToItsDirectory() throws IOException {
+        String kept = "metadata: {annotations: {helm.sh/resource-policy: keep}, ";
+        content.addPackage("1.0.0", definition(SIZE).replace("metadata: {", kept));
+        addPackage("2.0.0", definition(SIZE_AND_COLOUR), "");
+        complete(install(""));
+
+        complete(upgrade(""));
+
+        assertThat(liveDefinition()).contains("colour").doesNotContain("deletionTimestamp");
     }
 
     @Test

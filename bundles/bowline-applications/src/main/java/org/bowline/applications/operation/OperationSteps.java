@@ -149,10 +149,8 @@ public final class OperationSteps implements StepAction<Task> {
             secret.restore(kubernetes.api(), task.release());
         }
         deleteHooks(task, data.get().preparation().hooks(), attempt);
-        new Definitions(kubernetes.api(), attempt)
-                .keep(state.currentRevision(releases).rendered());
         try {
-            runHelm(task, data.get(), unblocking(task, attempt));
+            runHelm(task, data.get(), state.currentRevision(releases), unblocking(task, attempt));
             return Outcome.next(task.at(Phase.VERIFY));
         } catch (HelmException e) {
             rethrowIfTransient(e);
@@ -164,9 +162,11 @@ public final class OperationSteps implements StepAction<Task> {
         new Workloads(kubernetes.api()).deleteHooks(hooks, ignoringLostPods(task, attempt));
     }
 
-    private void runHelm(Task task, OperationData data, StepAttempt attempt) throws IOException {
+    private void runHelm(Task task, OperationData data, Revision current, StepAttempt attempt) throws IOException {
         Request request = task.request();
+        Definitions definitions = new Definitions(kubernetes.api(), attempt);
         if (request.action() == Action.ROLLBACK) {
+            definitions.keep(current.rendered());
             helm.rollback(
                     task.release(),
                     request.target(),
@@ -178,8 +178,9 @@ public final class OperationSteps implements StepAction<Task> {
         }
         byte[] chart = packages.archive(Objects.requireNonNull(request.chart()));
         Helm.Input input = new Helm.Input(task.release(), chart, data.toValues(), data.digests());
-        new Definitions(kubernetes.api(), attempt)
-                .apply(helm, input, request.fallback() > 0, data.preparation().definitions());
+        definitions.apply(
+                helm, input, request.fallback() > 0, data.preparation().definitions());
+        definitions.keep(current.rendered()); // afterwards, because applying can remove that annotation
         if (request.action() == Action.INSTALL) {
             helm.install(input, request.timeout(), attempt);
         } else {

@@ -58,7 +58,7 @@ public final class ClusterCheck {
         boolean newNamespace =
                 kubernetes.state().namespaces().get(input.release().namespace()).isEmpty();
         ServerObjects server = new ServerObjects(kubernetes.api());
-        DefinitionCheck definitions = new DefinitionCheck(server, plan, version);
+        DefinitionCheck definitions = new DefinitionCheck(server, plan);
         DryRun dryRun = new DryRun(server, plan, definitions, newNamespace);
         Rendered all;
         try {

@@ -12,10 +12,9 @@ import java.util.TreeMap;
  *
  * @param removed the first few versions and fields that the cluster has and the chart does not, such as
  *     {@code v1.spec.size}. Kubernetes prunes such a field from existing objects
- * @param dropsVersion whether a version is no longer served
  */
-record DefinitionChange(Effect effect, List<String> removed, boolean dropsVersion) {
-    static final DefinitionChange NEW = new DefinitionChange(Effect.CREATED, List.of(), false);
+record DefinitionChange(Effect effect, List<String> removed) {
+    static final DefinitionChange NEW = new DefinitionChange(Effect.CREATED, List.of());
     private static final int MAX_REMOVED = 5;
 
     enum Effect {
@@ -27,7 +26,7 @@ record DefinitionChange(Effect effect, List<String> removed, boolean dropsVersio
     /** Compares two definitions as the API server returns them, which includes its defaults. */
     static DefinitionChange between(JsonNode current, JsonNode next) {
         if (current.path("spec").equals(next.path("spec"))) {
-            return new DefinitionChange(Effect.UNCHANGED, List.of(), false);
+            return new DefinitionChange(Effect.UNCHANGED, List.of());
         }
         Map<String, JsonNode> nextSchemas = schemas(next);
         List<String> removed = new ArrayList<>();
@@ -35,9 +34,7 @@ record DefinitionChange(Effect effect, List<String> removed, boolean dropsVersio
                 .forEach((version, schema) -> addRemoved(
                         version, schema, nextSchemas.getOrDefault(version, MissingNode.getInstance()), removed));
         return new DefinitionChange(
-                Effect.UPDATED,
-                removed.stream().limit(MAX_REMOVED).toList(),
-                !nextSchemas.keySet().containsAll(schemas(current).keySet()));
+                Effect.UPDATED, removed.stream().limit(MAX_REMOVED).toList());
     }
 
     /** Returns the schema of each served version. */

@@ -2,15 +2,13 @@ package org.bowline.applications.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.ChartObject;
@@ -27,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * for one plan.
  */
 final class DefinitionCheck {
-    private static final Pattern SEMANTIC_VERSION = Pattern.compile("v?(\\d[\\w.]*(-[\\w.-]+)?)(\\+.+)?");
-
     /**
      * @param kind the defined kind, as {@code Kind.group}
      * @param obstacle why the cluster should keep its definition, as a clause; null if it need not
@@ -38,22 +34,11 @@ final class DefinitionCheck {
 
     private final ServerObjects server;
     private final PlanBuilder plan;
-    private final boolean newerChart;
     private final Map<ObjectKey, Finding> findings = new LinkedHashMap<>();
 
-    /** @param version the chart's version */
-    DefinitionCheck(ServerObjects server, PlanBuilder plan, String version) {
+    DefinitionCheck(ServerObjects server, PlanBuilder plan) {
         this.server = server;
         this.plan = plan;
-        newerChart = isNewer(version, plan.from().version());
-    }
-
-    static boolean isNewer(String version, String installed) {
-        Matcher next = SEMANTIC_VERSION.matcher(version);
-        Matcher current = SEMANTIC_VERSION.matcher(installed);
-        return next.matches()
-                && current.matches()
-                && Version.parse(next.group(1)).compareTo(Version.parse(current.group(1))) > 0;
     }
 
     /** Returns whether an earlier subchart has a definition with that name. Only that one is applied. */
@@ -61,15 +46,10 @@ final class DefinitionCheck {
         return findings.containsKey(definition);
     }
 
-    /** Returns whether the server has rejected a definition only because the cluster's has further versions. */
-    static boolean lacksStoredVersion(Reply dryRun) {
-        return dryRun.message().contains("status.storedVersions");
-    }
-
     /**
      * Compares a definition with the cluster's. Blocks on the API server.
      *
-     * @param dryRun a success, unless it {@linkplain #lacksStoredVersion lacks a stored version}
+     * @param dryRun a success, or the rejection of a definition that the cluster has
      */
     void add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
         JsonNode next = dryRun.succeeded() ? dryRun.body() : definition.tree();
@@ -86,22 +66,20 @@ final class DefinitionCheck {
         }
         DefinitionChange change = DefinitionChange.between(current.body(), next);
         String obstacle = dryRun.succeeded()
-                ? obstacle(current.body(), kind, change)
-                : "the chart's lacks a version in which objects have been stored";
+                ? obstacle(current.body(), change)
+                : "Kubernetes rejects the chart's: " + DisplayName.sanitise(dryRun.message(), 400);
         findings.put(definition.key(), new Finding(qualified, change, obstacle));
     }
 
-    private @Nullable String obstacle(JsonNode current, String kind, DefinitionChange change) {
+    private @Nullable String obstacle(JsonNode current, DefinitionChange change) {
         String owner = current.at("/metadata/annotations")
                 .path("meta.helm.sh/release-name")
                 .asText();
         if (!owner.isEmpty() && !owner.equals(plan.release().name())) {
             return "it belongs to the release " + owner;
         }
-        // Helm cannot upgrade or uninstall a revision that has an object of a version that is not served.
-        boolean inUse =
-                change.dropsVersion() && !plan.from().rendered().ofKind(kind).isEmpty();
-        if (inUse || (!change.removed().isEmpty() && !newerChart)) {
+        // Existing objects would lose their values, and they may belong to another application.
+        if (!change.removed().isEmpty()) {
             return "the chart's lacks " + String.join(", ", change.removed());
         }
         return null;

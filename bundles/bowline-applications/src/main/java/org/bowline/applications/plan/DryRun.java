@@ -97,7 +97,8 @@ final class DryRun implements Handler<ChartObject> {
         try (MemoryBudget budget = MemoryBudget.open("The definition")) {
             Reply reply = server.dryRun(definition, budget);
             Rejection rejection = new Rejection(definition.key(), reply.status(), reply.message());
-            if (reply.succeeded() || DefinitionCheck.lacksStoredVersion(reply)) {
+            if (reply.succeeded()
+                    || (rejection.isInvalid() && server.exists(definition.apiVersion(), definition.key()))) {
                 definitions.add(definition, reply, budget);
             } else if (!rejection.isInvalid()) { // without the comparison, it must not be applied
                 throw new IOException(

@@ -42,10 +42,4 @@ class DefinitionChangeTest {
         assertThat(DefinitionChange.between(current, definition("v1", "{}")).removed())
                 .containsExactly("v2");
     }
-
-    @ParameterizedTest
-    @CsvSource({"1.10.0, 1.9.0, true", "v2.0.0, 2.0.0-rc.1, true", "1.0.0+2, 1.0.0+1, false", "1.0.0, '', false"})
-    void onlyANewerChartMayRemoveFields(String version, String installed, boolean newer) {
-        assertThat(DefinitionCheck.isNewer(version, installed)).isEqualTo(newer);
-    }
 }
