@@ -49,11 +49,9 @@ public final class ClusterCheck {
     /**
      * Renders a chart with its definitions, submits all objects as a dry run, and adds the findings to the plan.
      *
-     * @param version the chart's version
      * @param templates the number of objects that {@link #render} has returned
      */
-    Checked dryRun(PlanBuilder plan, ReleaseState state, Helm.Input input, String version, int templates)
-            throws IOException {
+    Checked dryRun(PlanBuilder plan, ReleaseState state, Helm.Input input, int templates) throws IOException {
         boolean upgrade = state.deployed() > 0;
         boolean newNamespace =
                 kubernetes.state().namespaces().get(input.release().namespace()).isEmpty();
@@ -72,7 +70,7 @@ public final class ClusterCheck {
         Checked checked = new Checked(all.skip(count), applied);
         boolean foreign =
                 upgrade && state.application().creatorOf(state.deployed()).isEmpty();
-        dryRun.report(new Revision(0, "", version, "", "", input.values(), checked.rendered()), applied, foreign);
+        dryRun.report(new Revision(0, "", "", "", "", input.values(), checked.rendered()), applied, foreign);
         return checked;
     }
 

@@ -191,13 +191,10 @@ public record Rollout(ClusterState cluster, List<Node> nodes, Rendered chart) {
         StatefulSetStatus status = set.getStatus();
         StatefulSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
         int desired = count(set.getSpec().getReplicas());
-        int partition = strategy.getRollingUpdate() == null
-                ? 0
-                : count(strategy.getRollingUpdate().getPartition());
         return new Progress(
                 isObserved(set, status.getObservedGeneration()),
                 desired,
-                desired - partition - count(status.getUpdatedReplicas()),
+                desired - partition(set) - count(status.getUpdatedReplicas()),
                 count(status.getAvailableReplicas()),
                 outdatedPods(strategy.getType(), "controller-revision-hash", status.getUpdateRevision()));
     }
@@ -221,7 +218,15 @@ public record Rollout(ClusterState cluster, List<Node> nodes, Rendered chart) {
                 && !current.equals(pod.getMetadata().getLabels().get(label));
     }
 
-    private static boolean isObserved(HasMetadata workload, @Nullable Long observedGeneration) {
+    /** Returns the number of pods that an update leaves unchanged. */
+    static int partition(StatefulSet set) {
+        StatefulSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
+        return strategy.getRollingUpdate() == null
+                ? 0
+                : count(strategy.getRollingUpdate().getPartition());
+    }
+
+    static boolean isObserved(HasMetadata workload, @Nullable Long observedGeneration) {
         return Objects.equals(workload.getMetadata().getGeneration(), observedGeneration);
     }
 

@@ -3,10 +3,8 @@ package org.bowline.applications.status;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -44,15 +42,11 @@ public final class StuckPods {
 
     /** The controller creates the pods of a new template before it names their revision in the status. */
     private static boolean hasCurrentStatus(StatefulSet set) {
-        return Objects.equals(set.getMetadata().getGeneration(), set.getStatus().getObservedGeneration());
+        return Rollout.isObserved(set, set.getStatus().getObservedGeneration());
     }
 
     private static boolean replacesAllPods(StatefulSet set) {
-        StatefulSetUpdateStrategy strategy = set.getSpec().getUpdateStrategy();
-        int partition = Optional.ofNullable(strategy.getRollingUpdate())
-                .map(rolling -> rolling.getPartition())
-                .orElse(0);
-        return strategy.getType().equals("RollingUpdate") && partition == 0;
+        return set.getSpec().getUpdateStrategy().getType().equals("RollingUpdate") && Rollout.partition(set) == 0;
     }
 
     private static boolean isStuck(PodState pod, StatefulSetStatus set) {
