@@ -21,7 +21,6 @@ import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
-import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -84,8 +83,7 @@ public final class Snapshots {
                     Refusal.NOT_FOUND,
                     "The namespace " + DisplayName.sanitise(namespace, 63) + " has no volumes in use; see volume:list");
         }
-        SnapshotIndex index = catalog.index();
-        long manual = index.inNamespace(namespace).stream()
+        long manual = catalog.index().inNamespace(namespace).stream()
                 .filter(snapshot -> snapshot.trigger() == Trigger.MANUAL)
                 .map(Snapshot::name)
                 .distinct()
@@ -95,7 +93,7 @@ public final class Snapshots {
                     SnapshotRefusals.FAILED,
                     "%s already has %d manual snapshots. Delete one first".formatted(namespace, MAX_MANUAL));
         }
-        Job job = Job.snapshot(namespace, index.newName(namespace, Instant.now()), Trigger.MANUAL);
+        Job job = Job.snapshot(namespace, Snapshot.newName(Instant.now()), Trigger.MANUAL);
         jobs.requireNoApplicationChange(job.namespace());
         return jobs.start(Jobs.newId(), job, actor);
     }

@@ -85,11 +85,10 @@ public final class BackupSelection {
                 substitute(source, "The volume was unavailable on " + cluster.name(source.host()));
             }
         }
-        Map<String, String> names = new HashMap<>(); // by namespace
+        String name = Snapshot.newName(Instant.now());
         batches.forEach((batch, sources) -> {
             try {
-                snapshotter.take(
-                        sources, names.computeIfAbsent(batch.namespace(), this::newName), batch.trigger(), () -> {});
+                snapshotter.take(sources, name, batch.trigger(), () -> {});
             } catch (IOException e) {
                 sources.forEach(source -> substitute(source, SnapshotRefusals.detail(e)));
             }
@@ -133,7 +132,7 @@ public final class BackupSelection {
         for (Volume volume : volumes) {
             if (!volume.isBound() && isReadable(volume)) {
                 Source source = volume.source();
-                snapshotter.take(List.of(source), newName(source.namespace()), Trigger.RELEASED, () -> {});
+                snapshotter.take(List.of(source), Snapshot.newName(Instant.now()), Trigger.RELEASED, () -> {});
             }
         }
     }
@@ -159,22 +158,21 @@ public final class BackupSelection {
         }
     }
 
-    private String newName(String namespace) {
-        return catalog.index().newName(namespace, Instant.now());
-    }
-
     /** A job can wait indefinitely for a pod or a finalizer, so the backup must not wait for one that binds claims. */
     private void takeBound(String namespace, Snapshotter snapshotter) throws IOException {
         if (jobs.running(namespace).filter(run -> run.state().isDecided()).isPresent()) {
             snapshotter.take(
-                    cluster.volumes().bound(namespace), newName(namespace), Trigger.TRANSFER, this::requireNoJob);
+                    cluster.volumes().bound(namespace),
+                    Snapshot.newName(Instant.now()),
+                    Trigger.TRANSFER,
+                    this::requireNoJob);
             return;
         }
         jobs.awaitIdle(namespace, () -> {
             reader.freshState(); // throws during an outage of the API
             requireNoJob();
         });
-        Job job = Job.snapshot(namespace, newName(namespace), Trigger.TRANSFER);
+        Job job = Job.snapshot(namespace, Snapshot.newName(Instant.now()), Trigger.TRANSFER);
         String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
         jobs.awaitSuccess(id, namespace, reader::cached);
     }

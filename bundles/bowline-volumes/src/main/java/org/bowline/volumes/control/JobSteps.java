@@ -97,11 +97,6 @@ public final class JobSteps implements StepAction<Job> {
         snapshotter.takeForJob(run.id(), volumes, job.snapshot(), job.trigger(), attempt::check);
         catalog.setFailure(job.namespace(), "");
         if (job.trigger() == Trigger.MANUAL) {
-            // A scheduled snapshot from the same second has the same name, and would expire.
-            catalog.edit(edit -> volumes.stream()
-                    .flatMap(volume -> catalog.index().named(volume, job.snapshot()).stream())
-                    .filter(snapshot -> snapshot.trigger() == Trigger.SCHEDULED)
-                    .forEach(snapshot -> edit.setTrigger(snapshot, Trigger.MANUAL)));
             long start = System.nanoTime();
             for (Source volume : volumes) {
                 attempt.await(() -> catalog.copies().isSettled(named(volume, job.snapshot()))

@@ -15,6 +15,7 @@ import org.bowline.base.thread.NamedThreads;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.volumes.control.Schedule.Task;
 import org.bowline.volumes.state.Jobs;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
@@ -117,7 +118,7 @@ final class ScheduledSnapshots {
     private void take(Task task, boolean reportFailure) throws IOException {
         String namespace = task.namespace();
         try {
-            String name = catalog.index().newName(namespace, Instant.now());
+            String name = Snapshot.newName(Instant.now());
             snapshotter.take(task.volumes(), name, task.trigger(), () -> checkMayContinue(namespace));
             catalog.setFailure(namespace, "");
         } catch (IOException | RuntimeException e) {

@@ -60,7 +60,7 @@ public final class Snapshotter {
 
     /**
      * Like {@link #take}, but a repeated call continues the job's tasks on the hosts. The name cannot identify them,
-     * because a new snapshot may get that of a deleted one, and would then also get its data.
+     * because an unrecorded volume's snapshot gets that of its deleted predecessor, and would then also get its data.
      */
     void takeForJob(String jobId, List<Source> volumes, String name, Trigger trigger, Watcher watcher)
             throws IOException {

@@ -1,8 +1,12 @@
 package org.bowline.volumes.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,11 +30,23 @@ public record Snapshot(
         Contents contents,
         Map<HostId, Long> holders,
         boolean copied) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
     public Snapshot {
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(source, "source");
         Objects.requireNonNull(contents, "contents");
         holders = Map.copyOf(holders);
+    }
+
+    /**
+     * Returns the time in UTC with a random suffix, such as {@code 20261227-221503-7f3a9}. A volume gets only one
+     * snapshot with a name, so requests in the same second must not share one. The catalog cannot tell whether a name
+     * is free, because it lists a snapshot only once it has been taken.
+     */
+    public static String newName(Instant now) {
+        return TIME.format(now) + "-" + HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 5);
     }
 
     /** Why a snapshot was taken, which determines its {@link SnapshotRetention}. */

@@ -1,8 +1,5 @@
 package org.bowline.volumes.state;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +18,6 @@ import org.bowline.volumes.state.Snapshot.Trigger;
 
 /** The catalog's snapshots at one moment. Immutable, and compared by identity. All lists are newest first. */
 public final class SnapshotIndex {
-    private static final DateTimeFormatter NAME =
-            DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
-
     private final List<Snapshot> stored;
     private final List<Snapshot> all;
     private final List<Snapshot> precopies;
@@ -131,15 +125,5 @@ public final class SnapshotIndex {
     /** Returns whether the volume has a snapshot, and its newest one has the given trigger. */
     public boolean newestIs(Source volume, Trigger trigger) {
         return newest(volume).filter(snapshot -> snapshot.trigger() == trigger).isPresent();
-    }
-
-    /** Returns an unused name that consists of the time in UTC, such as {@code 20261227-221503}. */
-    public String newName(String namespace, Instant now) {
-        Set<String> used = inNamespace(namespace).stream().map(Snapshot::name).collect(Collectors.toSet());
-        Instant time = now;
-        while (used.contains(NAME.format(time))) {
-            time = time.plusSeconds(1);
-        }
-        return NAME.format(time);
     }
 }

@@ -22,7 +22,6 @@ import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Job.Phase;
-import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -214,18 +213,6 @@ class InterferenceApiIT extends VolumeScenario {
 
         pod.getMetadata().setFinalizers(List.of("example.com/hold"));
         assertThat(findMisplaced(pod)).isEmpty();
-    }
-
-    @Test
-    void aRequestedSnapshotDoesNotExpireBecauseAScheduledOneTookItsName() throws IOException {
-        a.snapshotter.take(List.of(original), "same-second", Snapshot.Trigger.SCHEDULED, () -> {});
-
-        a.jobs.start(Jobs.newId(), Job.snapshot(namespace, "same-second", MANUAL), USER);
-
-        assertThat(finish()).isEmpty();
-        assertThat(a.catalog.index().named(original, "same-second"))
-                .map(Snapshot::trigger)
-                .contains(MANUAL);
     }
 
     @Test

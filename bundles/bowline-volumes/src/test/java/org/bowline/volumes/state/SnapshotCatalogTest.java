@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bowline.api.group.Member;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
@@ -93,9 +94,12 @@ class SnapshotCatalogTest {
     }
 
     @Test
-    void twoSnapshotsInOneSecondGetDifferentNames() throws IOException {
-        Snapshot first = add(catalog.index().newName("shop", Instant.EPOCH));
+    void requestsInTheSameSecondGetDifferentNamesAlthoughNoSnapshotIsListedYet() {
+        List<String> names = Stream.generate(() -> Snapshot.newName(Instant.EPOCH))
+                .limit(10)
+                .distinct()
+                .toList();
 
-        assertThat(catalog.index().newName("shop", Instant.EPOCH)).isGreaterThan(first.name());
+        assertThat(names).hasSizeGreaterThan(8).allMatch(name -> name.startsWith("19700101-000000-"));
     }
 }
