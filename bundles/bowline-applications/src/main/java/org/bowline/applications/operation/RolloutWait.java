@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
-import org.bowline.applications.status.Rollout;
+import org.bowline.applications.status.PodRollout;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 
-/** Waits until a {@link Rollout} is complete, and replaces the pods that Kubernetes does not. Use it only once. */
+/** Waits until a {@link PodRollout} is complete, and replaces the pods that Kubernetes does not. Use it only once. */
 final class RolloutWait {
     /** Long enough for a kubelet to report a container that exits at once. */
     static final Duration MIN_UPTIME = Duration.ofSeconds(5);
@@ -51,7 +51,7 @@ final class RolloutWait {
     }
 
     private List<String> advance() throws IOException {
-        Rollout rollout = new Rollout(kubernetes.state(), kubernetes.nodes(), chart);
+        PodRollout rollout = new PodRollout(kubernetes.state(), kubernetes.nodes(), chart);
         if (generations.entrySet().stream().anyMatch(one -> rollout.generation(one.getKey()) < one.getValue())) {
             return List.of("This node's view of the cluster lacks the new revision");
         }

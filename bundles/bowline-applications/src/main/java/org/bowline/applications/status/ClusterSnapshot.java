@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.DisplayName;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.status.Cause.Rank;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClaimRefs;
@@ -20,27 +19,6 @@ import org.bowline.volumes.api.Volumes.Volume;
  * @param volumesKnown false while the volumes module is stopped
  */
 record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volumes, boolean volumesKnown) {
-    /** Returns how many pods a workload should have, or empty if it does not exist. */
-    Optional<Integer> desiredPods(ObjectKey workload) {
-        String namespace = workload.namespace();
-        String name = workload.name();
-        return switch (workload.kind()) {
-            case "Deployment" ->
-                objects.deployments()
-                        .get(namespace, name)
-                        .map(one -> one.getSpec().getReplicas());
-            case "StatefulSet" ->
-                objects.statefulSets()
-                        .get(namespace, name)
-                        .map(one -> one.getSpec().getReplicas());
-            case "DaemonSet" ->
-                objects.daemonSets()
-                        .get(namespace, name)
-                        .map(one -> one.getStatus().getDesiredNumberScheduled());
-            default -> throw new IllegalArgumentException(workload + " is not a workload");
-        };
-    }
-
     /** Like {@link PodState#cause}, but blames the host that has the pod's data, because it cannot run elsewhere. */
     Optional<Cause> rootCause(PodState pod) {
         Optional<Cause> own = pod.cause();

@@ -155,7 +155,8 @@ record StatusBuilder(
     }
 
     private Assessment assessDeclared(ObjectKey workload, List<PodState> pods) {
-        Optional<Integer> desired = cluster.desiredPods(workload);
+        Optional<Integer> desired =
+                WorkloadProgress.of(cluster.objects(), workload).map(WorkloadProgress::desired);
         if (desired.isEmpty()) {
             return assessMissing(workload);
         }

@@ -42,11 +42,12 @@ public final class StuckPods {
 
     /** The controller creates the pods of a new template before it names their revision in the status. */
     private static boolean hasCurrentStatus(StatefulSet set) {
-        return Rollout.isObserved(set, set.getStatus().getObservedGeneration());
+        return WorkloadProgress.of(set).observed();
     }
 
     private static boolean replacesAllPods(StatefulSet set) {
-        return set.getSpec().getUpdateStrategy().getType().equals("RollingUpdate") && Rollout.partition(set) == 0;
+        return set.getSpec().getUpdateStrategy().getType().equals("RollingUpdate")
+                && WorkloadProgress.partition(set) == 0;
     }
 
     private static boolean isStuck(PodState pod, StatefulSetStatus set) {

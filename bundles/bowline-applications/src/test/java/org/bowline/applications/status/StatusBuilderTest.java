@@ -58,11 +58,11 @@ class StatusBuilderTest {
             new Node("b", HOST, "b", "192.0.2.2", true, false, true),
             new Node("a", new TestIdentity().id(), "a", "192.0.2.1", false, true, true)));
     private final Deployment web =
-            object(Deployment.class, "{metadata: {name: web, namespace: shop}, spec: {replicas: 1}}");
+            object(Deployment.class, "{metadata: {name: web, namespace: shop}, spec: {replicas: 1}, status: {}}");
     private final StatefulSet database = object(StatefulSet.class, """
-            metadata: {name: db, namespace: shop}
+            metadata: {name: db, namespace: shop, generation: 1}
             spec: {replicas: 1, updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}}
-            status: {currentRevision: good, updateRevision: next}
+            status: {observedGeneration: 1, currentRevision: good, updateRevision: next}
             """);
     private final List<HasMetadata> objects = new ArrayList<>(List.of(web, database));
 
@@ -191,8 +191,9 @@ class StatusBuilderTest {
     @Test
     void aDaemonSetNeedsAPodOnEachOfItsNodes() {
         Revision chart = revision("{kind: DaemonSet, metadata: {name: agent}}");
-        objects.add(object(
-                DaemonSet.class, "{metadata: {name: agent, namespace: shop}, status: {desiredNumberScheduled: 2}}"));
+        objects.add(object(DaemonSet.class, """
+                {metadata: {name: agent, namespace: shop}, spec: {updateStrategy: {type: RollingUpdate}},
+                 status: {desiredNumberScheduled: 2}}"""));
         pod("DaemonSet", "agent", "a", READY);
 
         assertThat(status(chart, chart).workloads()).containsExactly(new Workload("DaemonSet", "shop", "agent", 1, 2));

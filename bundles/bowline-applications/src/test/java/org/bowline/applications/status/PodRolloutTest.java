@@ -18,15 +18,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RolloutTest {
+class PodRolloutTest {
     private static final List<Node> NODES = List.of(new Node("lost", Fixtures.HOST, "b", "", true, false, true));
     private static final String ON_DELETE = "{type: OnDelete}";
     private static final String ROLLING = "{type: RollingUpdate}";
 
-    private static Rollout rollout(String kind, HasMetadata... objects) {
+    private static PodRollout rollout(String kind, HasMetadata... objects) {
+        return rollout(kind, ClusterState.of(objects));
+    }
+
+    private static PodRollout rollout(String kind, ClusterState cluster) {
         String declared = "{kind: %s, metadata: {name: db}}".formatted(kind);
-        return new Rollout(
-                ClusterState.of(objects), NODES, Fixtures.revision(declared).rendered());
+        return new PodRollout(cluster, NODES, Fixtures.revision(declared).rendered());
     }
 
     /** Adds four ready pods, so that only the status counts. */
@@ -99,11 +102,11 @@ class RolloutTest {
         assertThat(pending(set)).hasSize(1);
         assertThat(rollout("StatefulSet").pending()).hasSize(1);
 
-        Rollout due = rollout("StatefulSet", statefulSet(ON_DELETE, 0, 0), pod("StatefulSet", 0, "old", false));
-        Rollout stale = new Rollout(due.cluster().withAge(ClusterState.MAX_AGE), NODES, due.chart());
-        assertThat(due.podsToReplace()).hasSize(1);
-        assertThat(stale.podsToReplace()).isEmpty();
-        assertThat(new Rollout(stale.cluster(), NODES, Rendered.NONE).pending()).hasSize(1);
+        ClusterState due = ClusterState.of(statefulSet(ON_DELETE, 0, 0), pod("StatefulSet", 0, "old", false));
+        ClusterState stale = due.withAge(ClusterState.MAX_AGE);
+        assertThat(rollout("StatefulSet", due).podsToReplace()).hasSize(1);
+        assertThat(rollout("StatefulSet", stale).podsToReplace()).isEmpty();
+        assertThat(new PodRollout(stale, NODES, Rendered.NONE).pending()).hasSize(1);
     }
 
     @Test
@@ -157,7 +160,7 @@ class RolloutTest {
     void aPodThatHasJustCrashedCountsBeforeTheStatusShowsIt() {
         Pod crashed = pod("StatefulSet", 0, "new", false);
 
-        Rollout rollout =
+        PodRollout rollout =
                 rollout("StatefulSet", statefulSet(ROLLING, 2, 2), crashed, pod("StatefulSet", 1, "new", true));
 
         assertThat(rollout.pending()).hasSize(1);
