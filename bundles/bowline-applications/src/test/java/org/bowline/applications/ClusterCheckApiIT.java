@@ -266,4 +266,23 @@ class ClusterCheckApiIT extends ModuleFixture {
                         warning -> assertThat(warning).contains("scaler", "metrics"),
                         warning -> assertThat(warning).contains("site", "ingress controller"));
     }
+
+    @Test
+    void anInvalidDefinitionIsRefusedUnlessTheClusterCanKeepItsOwn() throws IOException {
+        String invalid = definition("size: {type: whole}");
+        addPackage("1.0.0", invalid, "");
+        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(install(""))))
+                .contains("whole");
+
+        content.addPackage("1.1.0", definition(SIZE));
+        complete(applications.install(request("1.1.0", "", 120), USER));
+        content.addPackage("2.0.0", invalid);
+        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+                .contains("whole");
+
+        addPackage("3.0.0", invalid, "");
+        Plan kept = applications.upgrade(shop, request("3.0.0", "", 120), USER).plan();
+        assertThat(kept.refused()).isEmpty();
+        assertThat(kept.warnings()).anyMatch(text -> text.contains("keeps") && text.contains("whole"));
+    }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
+import org.bowline.base.application.Manifests;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.application.Requirements;
 
@@ -35,7 +36,7 @@ final class SiteRequirements {
         namesByKind
                 .computeIfAbsent(kind, key -> new HashSet<>())
                 .add(object.at("/metadata/name").asText());
-        usedGroups.add(object.path("apiVersion").asText().replaceFirst("/.*", ""));
+        usedGroups.add(Manifests.apiGroup(object));
         if (kind.equals("CustomResourceDefinition")) {
             definedGroups.add(object.at("/spec/group").asText());
         }

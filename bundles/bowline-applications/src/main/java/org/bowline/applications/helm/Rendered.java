@@ -162,7 +162,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
     /** Appends the API group to a custom kind that has the name of a built-in one, which it must not be taken for. */
     private static String distinctKind(JsonNode object) {
         String kind = object.path("kind").asText();
-        String group = object.path("apiVersion").asText().replaceFirst("/.*", "");
+        String group = Manifests.apiGroup(object);
         boolean ambiguous = WORKLOADS.contains(kind) || kind.equals("Job") || kind.equals("Service");
         return ambiguous && group.contains(".") ? kind + "." + group : kind;
     }

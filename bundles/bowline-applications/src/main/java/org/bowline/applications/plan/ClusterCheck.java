@@ -9,7 +9,6 @@ import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
-import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.state.ReleaseState;
@@ -29,7 +28,13 @@ public final class ClusterCheck {
      * @param rendered the templates
      * @param definitions the objects in the chart's {@code crds} directories that must be applied before Helm runs
      */
-    record Checked(Rendered rendered, List<ObjectKey> definitions) {}
+    record Checked(Rendered rendered, List<ObjectKey> definitions) {
+        /** Returns whether Bowline or Helm will apply a definition. */
+        boolean applies(ObjectKey definition) {
+            return definitions.contains(definition)
+                    || rendered.resources().stream().map(Resource::key).anyMatch(definition::equals);
+        }
+    }
 
     @Activate
     public ClusterCheck(@Reference KubernetesAccess kubernetes, @Reference Helm helm) {
@@ -70,7 +75,7 @@ public final class ClusterCheck {
         Checked checked = new Checked(all.skip(count), applied);
         boolean foreign =
                 upgrade && state.application().creatorOf(state.deployed()).isEmpty();
-        dryRun.report(new Revision(0, "", "", "", "", input.values(), checked.rendered()), applied, foreign);
+        dryRun.report(input.values(), checked, foreign);
         return checked;
     }
 

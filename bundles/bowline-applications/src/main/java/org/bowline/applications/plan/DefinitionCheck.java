@@ -49,7 +49,7 @@ final class DefinitionCheck {
     /**
      * Compares a definition with the cluster's. Blocks on the API server.
      *
-     * @param dryRun a success, or the rejection of a definition that the cluster has
+     * @param dryRun a success, or the rejection of an invalid definition
      */
     void add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
         JsonNode next = dryRun.succeeded() ? dryRun.body() : definition.tree();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +15,12 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.ObjectKey;
-import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.plan.ClusterCheck.Checked;
 import org.bowline.applications.values.Redactor;
+import org.bowline.applications.values.Values;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlDocuments.Handler;
 
@@ -34,8 +36,8 @@ final class DryRun implements Handler<ChartObject> {
     private static final Duration TIME_LIMIT = Duration.ofMinutes(1); // webhooks can be slow
     private static final int MAX_FINDINGS = 10;
     private static final int MAX_MESSAGE = 400; // characters
-    private static final Pattern IMMUTABLE =
-            Pattern.compile("immutable|updates to statefulset spec|(may not|cannot) change|pod updates may not");
+    private static final Pattern IMMUTABLE = Pattern.compile(
+            "immutable|updates to statefulset spec|(may not|cannot) change|pod updates may not|storedVersions");
     private static final Pattern MISSING_DEPENDENCY = Pattern.compile("looking up service account|no PriorityClass");
 
     private record Rejection(ObjectKey object, int status, String message) {
@@ -76,7 +78,7 @@ final class DryRun implements Handler<ChartObject> {
                 || (hook && Collections.disjoint(events, plan.action().hookEvents()))) {
             return;
         }
-        String kind = object.key().kind() + "." + object.apiVersion().replaceFirst("/.*", "");
+        String kind = object.key().kind() + "." + Manifests.apiGroup(object.tree());
         if (!server.serves(object.apiVersion(), object.key().kind())) {
             if (!hook) { // an earlier hook may install the definition
                 unknownKinds.putIfAbsent(kind, object.key());
@@ -97,13 +99,12 @@ final class DryRun implements Handler<ChartObject> {
         try (MemoryBudget budget = MemoryBudget.open("The definition")) {
             Reply reply = server.dryRun(definition, budget);
             Rejection rejection = new Rejection(definition.key(), reply.status(), reply.message());
-            if (reply.succeeded()
-                    || (rejection.isInvalid() && server.exists(definition.apiVersion(), definition.key()))) {
-                definitions.add(definition, reply, budget);
-            } else if (!rejection.isInvalid()) { // without the comparison, it must not be applied
+            if (!reply.succeeded() && !rejection.isInvalid()) { // without the comparison, it must not be applied
                 throw new IOException(
                         "Cannot check the definition " + definition.key().name() + ": " + reply.message());
-            } else if (rejections.size() < MAX_FINDINGS) {
+            }
+            definitions.add(definition, reply, budget);
+            if (!reply.succeeded() && rejections.size() < MAX_FINDINGS) {
                 rejections.add(rejection);
             }
         }
@@ -130,16 +131,24 @@ final class DryRun implements Handler<ChartObject> {
     /**
      * Adds the findings to the plan.
      *
-     * @param applied see {@link DefinitionCheck#report}
+     * @param values the values that the chart was rendered with
      * @param foreign whether another Helm client has created the installed revision. Helm 3 leaves fields that only a
      *     real upgrade can remove
      */
-    void report(Revision to, List<ObjectKey> applied, boolean foreign) {
-        Redactor redactor =
-                new Redactor(Stream.concat(plan.from().secrets(), to.secrets()).toList());
-        boolean hasHooks = !to.rendered().hookRuns(plan.action()).isEmpty(); // they may delete what cannot be changed
+    void report(Values values, Checked chart, boolean foreign) {
+        Redactor redactor = new Redactor(Stream.of(
+                        plan.from().secrets().toList(),
+                        values.secrets().values(),
+                        chart.rendered().secrets())
+                .flatMap(Collection::stream)
+                .toList());
+        // Hooks may delete or migrate what cannot be changed.
+        boolean hasHooks = !chart.rendered().hookRuns(plan.action()).isEmpty();
         for (Rejection rejection : rejections) {
             ObjectKey object = rejection.object();
+            if (object.kind().equals(ObjectKey.DEFINITION) && !chart.applies(object)) {
+                continue; // the cluster keeps its own
+            }
             String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
             String text = DisplayName.sanitise(redactor.apply(finding), MAX_MESSAGE);
             boolean mayBeRenamed = object.name().contains("1"); // Helm renders .Release.Revision as 1 here
@@ -153,7 +162,7 @@ final class DryRun implements Handler<ChartObject> {
             plan.warn("The dry run ended early, and did not check " + skipped + " objects");
         }
         unknownKinds.entrySet().stream()
-                .filter(kind -> !definitions.defines(kind.getKey(), applied))
+                .filter(kind -> !definitions.defines(kind.getKey(), chart.definitions()))
                 .limit(MAX_FINDINGS)
                 .map(kind -> DisplayName.sanitise(
                         kind.getValue().kind() + " " + kind.getValue().name(), MAX_MESSAGE))

@@ -62,6 +62,12 @@ public final class Manifests {
         return document.has("kind") ? List.of(document) : List.of();
     }
 
+    /** Returns an object's API group, such as {@code apps}. The name of the core group is empty. */
+    public static String apiGroup(JsonNode object) {
+        String apiVersion = object.path("apiVersion").asText();
+        return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
+    }
+
     /** Returns the pod specification of a built-in kind of object, or a missing node if it has none. */
     public static JsonNode podSpec(JsonNode object) {
         return switch (object.path("kind").asText()) {
