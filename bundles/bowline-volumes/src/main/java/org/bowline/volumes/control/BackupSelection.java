@@ -25,6 +25,7 @@ import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 
 /**
@@ -39,6 +40,7 @@ public final class BackupSelection {
     private final Jobs jobs;
     private final SnapshotCatalog catalog;
     private final Instant started = Instant.now();
+    private final String name = Snapshot.newName(started);
     private final Set<String> earlierJobs;
     private final ClusterVolumes cluster;
     private final List<Volume> volumes;
@@ -85,7 +87,6 @@ public final class BackupSelection {
                 substitute(source, "The volume was unavailable on " + cluster.name(source.host()));
             }
         }
-        String name = Snapshot.newName(Instant.now());
         batches.forEach((batch, sources) -> {
             try {
                 snapshotter.take(sources, name, batch.trigger(), () -> {});
@@ -161,18 +162,14 @@ public final class BackupSelection {
     /** A job can wait indefinitely for a pod or a finalizer, so the backup must not wait for one that binds claims. */
     private void takeBound(String namespace, Snapshotter snapshotter) throws IOException {
         if (jobs.running(namespace).filter(run -> run.state().isDecided()).isPresent()) {
-            snapshotter.take(
-                    cluster.volumes().bound(namespace),
-                    Snapshot.newName(Instant.now()),
-                    Trigger.TRANSFER,
-                    this::requireNoJob);
+            snapshotter.take(cluster.volumes().bound(namespace), name, Trigger.TRANSFER, this::requireNoJob);
             return;
         }
         jobs.awaitIdle(namespace, () -> {
             reader.freshState(); // throws during an outage of the API
             requireNoJob();
         });
-        Job job = Job.snapshot(namespace, Snapshot.newName(Instant.now()), Trigger.TRANSFER);
+        Job job = Job.snapshot(namespace, name, Trigger.TRANSFER);
         String id = jobs.start(Jobs.newId(), job, Actor.SYSTEM).id();
         jobs.awaitSuccess(id, namespace, reader::cached);
     }
@@ -211,10 +208,19 @@ public final class BackupSelection {
             if (substitutes.containsKey(source)) {
                 substitutes.get(source).ifPresent(newest::add);
             } else {
-                newest.add(catalog.index().newest(source).orElseThrow(() -> changed(source)));
+                newest.add(latestCapture(source));
             }
         }
         return newest;
+    }
+
+    /** A capture from before the backup can be listed after the backup's own, if its commit was delayed. */
+    private Snapshot latestCapture(Source volume) throws RefusedException {
+        SnapshotIndex index = catalog.index();
+        Snapshot newest = index.newest(volume).orElseThrow(() -> changed(volume));
+        return index.named(volume, name)
+                .filter(own -> own.time().isAfter(newest.time()))
+                .orElse(newest);
     }
 
     /** Even a cancelled job counts, because it would continue in the restored site. */

@@ -27,8 +27,8 @@ record Schedule(ClusterVolumes cluster, Instant now) {
         }
 
         /**
-         * A host takes one snapshot at a time, and a namespace names one at a time. A host can invent an unrecorded
-         * volume in any namespace, so that must not delay other hosts.
+         * A host takes one snapshot at a time, and a namespace has one reported failure. A host can invent an
+         * unrecorded volume in any namespace, so that must not delay other hosts.
          */
         boolean conflictsWith(Task other) {
             boolean recorded = trigger != Trigger.RECOVERED && other.trigger != Trigger.RECOVERED;

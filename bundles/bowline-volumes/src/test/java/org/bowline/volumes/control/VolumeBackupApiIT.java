@@ -66,6 +66,19 @@ class VolumeBackupApiIT extends VolumeScenario {
     }
 
     @Test
+    void aBackupIgnoresAnEarlierCaptureThatIsListedAfterItsOwn() throws IOException {
+        Snapshot earlier = snapshot("earlier");
+        Files.writeString(rows(original), "acknowledged before the backup");
+        BackupSelection backup = new BackupSelection(a.reader, a.jobs, a.catalog);
+        backup.takeAvailableSnapshots(a.snapshotter);
+        Snapshot own = a.catalog.index().newest(original).orElseThrow();
+
+        a.snapshotter.record(Map.of(original, earlier.contents()), "delayed", Trigger.SCHEDULED);
+
+        assertThat(backup.snapshots()).extracting(Snapshot::root).containsExactly(own.root());
+    }
+
+    @Test
     void anOldVolumeIsNeitherMountedNorSnapshottedDuringAnImport() throws Exception {
         a.hosts.list(b.id);
         assertThat(b.local.link(original.volume())).exists();
