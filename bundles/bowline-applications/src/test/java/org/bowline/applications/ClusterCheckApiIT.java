@@ -284,5 +284,23 @@ class ClusterCheckApiIT extends ModuleFixture {
         Plan kept = applications.upgrade(shop, request("3.0.0", "", 120), USER).plan();
         assertThat(kept.refused()).isEmpty();
         assertThat(kept.warnings()).anyMatch(text -> text.contains("keeps") && text.contains("whole"));
+
+        addPackage("4.0.0", invalid, definition(SIZE_AND_COLOUR));
+        complete(applications.upgrade(shop, request("4.0.0", "", 120), USER));
+        assertThat(liveDefinition()).contains("colour");
+    }
+
+    @Test
+    void anObjectIsCheckedAgainstTheDefinitionThatTheClusterKeeps() throws IOException {
+        addPackage("1.0.0", definition(SIZE), queue("size: 1"));
+        addPackage("2.0.0", definition("colour: {type: string}"), queue("colour: red"));
+        complete(install(""));
+
+        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+                .contains("Queue orders", "colour");
+
+        Plan withHook = upgrade("mode: migrating").plan();
+        assertThat(withHook.refused()).isEmpty();
+        assertThat(withHook.warnings()).anyMatch(text -> text.contains("Queue orders"));
     }
 }

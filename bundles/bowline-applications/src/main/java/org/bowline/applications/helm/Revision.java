@@ -36,6 +36,11 @@ public record Revision(
 
     /** Returns the credentials in the values and in the rendered Secrets. */
     public Stream<String> secrets() {
+        return secrets(values, rendered);
+    }
+
+    /** Like {@link #secrets()}, for a revision that does not exist yet. */
+    public static Stream<String> secrets(Values values, Rendered rendered) {
         return Stream.concat(values.secrets().values().stream(), rendered.secrets().stream());
     }
 }

@@ -28,13 +28,7 @@ public final class ClusterCheck {
      * @param rendered the templates
      * @param definitions the objects in the chart's {@code crds} directories that must be applied before Helm runs
      */
-    record Checked(Rendered rendered, List<ObjectKey> definitions) {
-        /** Returns whether Bowline or Helm will apply a definition. */
-        boolean applies(ObjectKey definition) {
-            return definitions.contains(definition)
-                    || rendered.resources().stream().map(Resource::key).anyMatch(definition::equals);
-        }
-    }
+    record Checked(Rendered rendered, List<ObjectKey> definitions) {}
 
     @Activate
     public ClusterCheck(@Reference KubernetesAccess kubernetes, @Reference Helm helm) {
@@ -54,14 +48,14 @@ public final class ClusterCheck {
     /**
      * Renders a chart with its definitions, submits all objects as a dry run, and adds the findings to the plan.
      *
-     * @param templates the number of objects that {@link #render} has returned
+     * @param templates the result of {@link #render}
      */
-    Checked dryRun(PlanBuilder plan, ReleaseState state, Helm.Input input, int templates) throws IOException {
+    Checked dryRun(PlanBuilder plan, ReleaseState state, Helm.Input input, Rendered templates) throws IOException {
         boolean upgrade = state.deployed() > 0;
         boolean newNamespace =
                 kubernetes.state().namespaces().get(input.release().namespace()).isEmpty();
         ServerObjects server = new ServerObjects(kubernetes.api());
-        DefinitionCheck definitions = new DefinitionCheck(server, plan);
+        DefinitionCheck definitions = new DefinitionCheck(server, plan, templates);
         DryRun dryRun = new DryRun(server, plan, definitions, newNamespace);
         Rendered all;
         try {
@@ -69,7 +63,7 @@ public final class ClusterCheck {
         } catch (HelmException e) {
             throw refusal(e);
         }
-        int count = Math.max(0, all.resources().size() - templates);
+        int count = Math.max(0, all.resources().size() - templates.resources().size());
         List<ObjectKey> applied = definitions.report(
                 all.resources().stream().limit(count).map(Resource::key).toList());
         Checked checked = new Checked(all.skip(count), applied);

@@ -8,11 +8,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.Action;
@@ -27,38 +31,44 @@ import org.jspecify.annotations.Nullable;
 final class DefinitionCheck {
     /**
      * @param kind the defined kind, as {@code Kind.group}
-     * @param obstacle why the cluster should keep its definition, as a clause; null if it need not
+     * @param obstacle why the cluster keeps its definition, as a clause; null if it does not
      */
     private record Finding(
             String kind, DefinitionChange change, @Nullable String obstacle) {}
 
     private final ServerObjects server;
     private final PlanBuilder plan;
+    private final Set<ObjectKey> templated;
     private final Map<ObjectKey, Finding> findings = new LinkedHashMap<>();
 
-    DefinitionCheck(ServerObjects server, PlanBuilder plan) {
+    /** @param templates the chart without its {@code crds} directories. Helm applies these definitions in any case */
+    DefinitionCheck(ServerObjects server, PlanBuilder plan, Rendered templates) {
         this.server = server;
         this.plan = plan;
+        templated = templates.ofKind(ObjectKey.DEFINITION).stream()
+                .map(Resource::key)
+                .collect(Collectors.toSet());
     }
 
-    /** Returns whether an earlier subchart has a definition with that name. Only that one is applied. */
-    boolean has(ObjectKey definition) {
-        return findings.containsKey(definition);
+    /** Returns whether the definition is ignored, because an earlier subchart's {@code crds} directory has it too. */
+    boolean isDuplicate(ObjectKey definition) {
+        return findings.containsKey(definition) && !templated.contains(definition);
     }
 
     /**
      * Compares a definition with the cluster's. Blocks on the API server.
      *
      * @param dryRun a success, or the rejection of an invalid definition
+     * @return false if the cluster keeps its own definition
      */
-    void add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
+    boolean add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
         JsonNode next = dryRun.succeeded() ? dryRun.body() : definition.tree();
         String kind = next.at("/spec/names/kind").asText();
         String qualified = kind + "." + next.at("/spec/group").asText();
         Reply current = server.get(definition.apiVersion(), definition.key(), budget);
         if (current.isNotFound()) {
             findings.put(definition.key(), new Finding(qualified, DefinitionChange.NEW, null));
-            return;
+            return true;
         }
         if (!current.succeeded()) {
             throw new IOException(
@@ -67,8 +77,10 @@ final class DefinitionCheck {
         DefinitionChange change = DefinitionChange.between(current.body(), next);
         String obstacle = dryRun.succeeded()
                 ? obstacle(current.body(), change)
-                : "Kubernetes rejects the chart's: " + DisplayName.sanitise(dryRun.message(), 400);
-        findings.put(definition.key(), new Finding(qualified, change, obstacle));
+                : "Kubernetes rejects the chart's: " + DisplayName.sanitise(dryRun.message(), DryRun.MAX_MESSAGE);
+        boolean applied = obstacle == null || templated.contains(definition.key());
+        findings.put(definition.key(), new Finding(qualified, change, applied ? null : obstacle));
+        return applied;
     }
 
     private @Nullable String obstacle(JsonNode current, DefinitionChange change) {
@@ -85,10 +97,19 @@ final class DefinitionCheck {
         return null;
     }
 
-    /** Returns whether the chart has a new or changed definition of a kind, given as {@code Kind.group}. */
+    /** Returns whether the definition of a kind, given as {@code Kind.group}, will be created or changed. */
     boolean changes(String kind) {
+        return differences(kind).anyMatch(finding -> finding.obstacle() == null);
+    }
+
+    /** Returns whether the cluster keeps its definition of a kind, although the chart's differs. */
+    boolean keeps(String kind) {
+        return differences(kind).anyMatch(finding -> finding.obstacle() != null);
+    }
+
+    private Stream<Finding> differences(String kind) {
         return findings.values().stream()
-                .anyMatch(finding ->
+                .filter(finding ->
                         finding.kind().equals(kind) && finding.change().effect() != Effect.UNCHANGED);
     }
 
@@ -116,12 +137,13 @@ final class DefinitionCheck {
             if (finding.change().effect() == Effect.UNCHANGED) {
                 return;
             }
-            boolean own = inDirectory.contains(key);
-            if (own && finding.obstacle() != null) {
+            if (finding.obstacle() != null) {
                 section.warning("The cluster keeps its definition " + key.name() + ", because " + finding.obstacle());
                 return;
             }
-            if (own) {
+            // If the templates have the definition too, only their copy has been compared with the cluster's.
+            if (inDirectory.contains(key)
+                    && (!templated.contains(key) || finding.change().equals(DefinitionChange.NEW))) {
                 applied.add(key);
             }
             describe(section, key.name(), finding.change());

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.ApplicationRefusals;
@@ -29,18 +29,20 @@ import org.bowline.base.yaml.YamlDocuments.Handler;
  * server cannot see the chart's other objects or the effects of its hooks. Not thread-safe; use it for one plan.
  */
 final class DryRun implements Handler<ChartObject> {
+    static final int MAX_MESSAGE = 400; // characters
+
     /** Stands in for a namespace that the installation will create. It always exists, and has no workloads. */
     private static final String EMPTY_NAMESPACE = "kube-public";
 
     private static final int UNPROCESSABLE = 422;
     private static final Duration TIME_LIMIT = Duration.ofMinutes(1); // webhooks can be slow
     private static final int MAX_FINDINGS = 10;
-    private static final int MAX_MESSAGE = 400; // characters
     private static final Pattern IMMUTABLE = Pattern.compile(
             "immutable|updates to statefulset spec|(may not|cannot) change|pod updates may not|storedVersions");
     private static final Pattern MISSING_DEPENDENCY = Pattern.compile("looking up service account|no PriorityClass");
 
-    private record Rejection(ObjectKey object, int status, String message) {
+    /** @param oldSchema whether the cluster has checked the object against another definition than the chart's */
+    private record Rejection(ObjectKey object, int status, String message, boolean oldSchema) {
         /** The server reports a field that is unknown or has the wrong type as its own error. */
         boolean isInvalid() {
             boolean malformed = status == HttpURLConnection.HTTP_BAD_REQUEST || message.contains("typed patch object");
@@ -49,6 +51,15 @@ final class DryRun implements Handler<ChartObject> {
 
         boolean isImmutable() {
             return IMMUTABLE.matcher(message).find();
+        }
+
+        /** Hooks may delete or migrate what cannot be changed, and may upgrade a definition. */
+        boolean isCertain(boolean hasHooks, boolean foreign) {
+            if (!isInvalid() || (hasHooks && (isImmutable() || oldSchema))) {
+                return false;
+            }
+            boolean mayBeRenamed = object.name().contains("1"); // Helm renders .Release.Revision as 1 here
+            return object.kind().equals(ObjectKey.DEFINITION) || !(foreign || (isImmutable() && mayBeRenamed));
         }
     }
 
@@ -88,29 +99,30 @@ final class DryRun implements Handler<ChartObject> {
         } else if (rejections.size() >= MAX_FINDINGS || System.nanoTime() - started > TIME_LIMIT.toNanos()) {
             skipped++;
         } else if (!definitions.changes(kind)) { // otherwise, the server would check it against the old schema
-            submit(object, hook);
+            submit(object, hook, definitions.keeps(kind));
         }
     }
 
     private void submitDefinition(ChartObject definition) throws IOException {
-        if (definitions.has(definition.key())) {
+        if (definitions.isDuplicate(definition.key())) {
             return;
         }
         try (MemoryBudget budget = MemoryBudget.open("The definition")) {
             Reply reply = server.dryRun(definition, budget);
-            Rejection rejection = new Rejection(definition.key(), reply.status(), reply.message());
+            Rejection rejection = new Rejection(definition.key(), reply.status(), reply.message(), false);
             if (!reply.succeeded() && !rejection.isInvalid()) { // without the comparison, it must not be applied
                 throw new IOException(
                         "Cannot check the definition " + definition.key().name() + ": " + reply.message());
             }
-            definitions.add(definition, reply, budget);
-            if (!reply.succeeded() && rejections.size() < MAX_FINDINGS) {
+            boolean applied = definitions.add(definition, reply, budget);
+            rejections.removeIf(earlier -> earlier.object().equals(definition.key())); // a template overrides crds
+            if (applied && !reply.succeeded() && rejections.size() < MAX_FINDINGS) {
                 rejections.add(rejection);
             }
         }
     }
 
-    private void submit(ChartObject object, boolean hook) throws IOException {
+    private void submit(ChartObject object, boolean hook, boolean oldSchema) throws IOException {
         String namespace = object.key().namespace();
         boolean moved = newNamespace && namespace.equals(plan.release().namespace());
         try (MemoryBudget budget = MemoryBudget.open("The " + object.key().kind())) {
@@ -119,7 +131,7 @@ final class DryRun implements Handler<ChartObject> {
                 return;
             }
             String message = moved ? reply.message().replace(EMPTY_NAMESPACE, namespace) : reply.message();
-            Rejection rejection = new Rejection(object.key(), reply.status(), message);
+            Rejection rejection = new Rejection(object.key(), reply.status(), message, oldSchema);
             boolean recreated = hook && rejection.isImmutable();
             boolean notMoved = moved && message.contains("does not match the namespace"); // it may be a YAML alias
             if (!recreated && !notMoved && !MISSING_DEPENDENCY.matcher(message).find()) {
@@ -136,23 +148,14 @@ final class DryRun implements Handler<ChartObject> {
      *     real upgrade can remove
      */
     void report(Values values, Checked chart, boolean foreign) {
-        Redactor redactor = new Redactor(Stream.of(
-                        plan.from().secrets().toList(),
-                        values.secrets().values(),
-                        chart.rendered().secrets())
-                .flatMap(Collection::stream)
-                .toList());
-        // Hooks may delete or migrate what cannot be changed.
+        Stream<String> secrets = Stream.concat(plan.from().secrets(), Revision.secrets(values, chart.rendered()));
+        Redactor redactor = new Redactor(secrets.toList());
         boolean hasHooks = !chart.rendered().hookRuns(plan.action()).isEmpty();
         for (Rejection rejection : rejections) {
             ObjectKey object = rejection.object();
-            if (object.kind().equals(ObjectKey.DEFINITION) && !chart.applies(object)) {
-                continue; // the cluster keeps its own
-            }
             String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
             String text = DisplayName.sanitise(redactor.apply(finding), MAX_MESSAGE);
-            boolean mayBeRenamed = object.name().contains("1"); // Helm renders .Release.Revision as 1 here
-            if (rejection.isInvalid() && !foreign && !(rejection.isImmutable() && (hasHooks || mayBeRenamed))) {
+            if (rejection.isCertain(hasHooks, foreign)) {
                 plan.refuse(ApplicationRefusals.REJECTED, "Kubernetes rejects " + text);
             } else {
                 plan.warn("Kubernetes may reject " + text);
@@ -169,6 +172,6 @@ final class DryRun implements Handler<ChartObject> {
                 .forEach(object -> plan.refuse(
                         ApplicationRefusals.UNSUPPORTED,
                         "The cluster does not have the API version of the " + object
-                                + ", and the chart's crds directory does not add it"));
+                                + ", and this plan does not add it before the object is created"));
     }
 }

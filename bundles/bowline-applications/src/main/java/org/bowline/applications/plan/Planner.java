@@ -132,8 +132,7 @@ public final class Planner {
         Rendered tagged = cluster.render(new Helm.Input(release, files.archive(), values, Map.of()), upgrade);
         Map<String, Digest> digests = images.resolve(source, tagged.images());
         Helm.Input pinned = new Helm.Input(release, files.archive(), values, digests);
-        ClusterCheck.Checked checked =
-                cluster.dryRun(plan, state, pinned, tagged.resources().size());
+        ClusterCheck.Checked checked = cluster.dryRun(plan, state, pinned, tagged);
         Rendered rendered = checked.rendered();
         List<String> unsigned = trusted ? images.unsigned(source, rendered.images()) : List.of();
         if (!unsigned.isEmpty()) {

@@ -19,17 +19,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The counts in the status of a Deployment, StatefulSet or DaemonSet.
  *
- * @param observedGeneration the generation that the counts describe; null until the controller has seen the workload
+ * @param observed whether the counts describe the current template
  * @param outdated the pods that have yet to be replaced or created
  * @param replacedOnDelete selects the outdated pods that Kubernetes does not replace automatically
  */
 record WorkloadProgress(
-        long generation,
-        @Nullable Long observedGeneration,
-        int desired,
-        int outdated,
-        int available,
-        Predicate<Pod> replacedOnDelete) {
+        long generation, boolean observed, int desired, int outdated, int available, Predicate<Pod> replacedOnDelete) {
     /** Returns empty if the workload does not exist. */
     static Optional<WorkloadProgress> of(ClusterState cluster, ObjectKey workload) {
         String namespace = workload.namespace();
@@ -42,17 +37,12 @@ record WorkloadProgress(
         };
     }
 
-    /** Returns whether the counts describe the current template. */
-    boolean observed() {
-        return observedGeneration != null && observedGeneration == generation;
-    }
-
     private static WorkloadProgress of(Deployment deployment) {
         DeploymentStatus status = deployment.getStatus();
         int desired = count(deployment.getSpec().getReplicas());
         return new WorkloadProgress(
                 generation(deployment),
-                status.getObservedGeneration(),
+                Objects.equals(status.getObservedGeneration(), generation(deployment)),
                 desired,
                 Math.max(desired, count(status.getReplicas())) - count(status.getUpdatedReplicas()),
                 count(status.getAvailableReplicas()),
@@ -66,7 +56,7 @@ record WorkloadProgress(
         int desired = count(set.getSpec().getReplicas());
         return new WorkloadProgress(
                 generation(set),
-                status.getObservedGeneration(),
+                Objects.equals(status.getObservedGeneration(), generation(set)),
                 desired,
                 desired - partition(set) - count(status.getUpdatedReplicas()),
                 count(status.getAvailableReplicas()),
@@ -80,7 +70,7 @@ record WorkloadProgress(
         int desired = count(status.getDesiredNumberScheduled());
         return new WorkloadProgress(
                 generation(set),
-                status.getObservedGeneration(),
+                Objects.equals(status.getObservedGeneration(), generation(set)),
                 desired,
                 desired - count(status.getUpdatedNumberScheduled()),
                 count(status.getNumberAvailable()),
