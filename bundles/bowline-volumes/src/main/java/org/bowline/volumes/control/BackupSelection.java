@@ -133,7 +133,7 @@ public final class BackupSelection {
         for (Volume volume : volumes) {
             if (!volume.isBound() && isReadable(volume)) {
                 Source source = volume.source();
-                snapshotter.take(List.of(source), Snapshot.newName(Instant.now()), Trigger.RELEASED, () -> {});
+                snapshotter.take(List.of(source), name, Trigger.RELEASED, () -> {});
             }
         }
     }
@@ -185,42 +185,41 @@ public final class BackupSelection {
                     SnapshotRefusals.FAILED, "Cannot take a snapshot of " + namespace + ". " + e.detail() + EXCLUDE, e);
         }
         for (Source source : cluster.volumes().bound(namespace)) {
-            if (catalog.index()
-                    .newest(source)
-                    .map(Snapshot::number)
-                    .equals(cluster.snapshots().newest(source).map(Snapshot::number))) {
+            if (catalog.index().named(source, name).isEmpty()) {
                 throw changed(source); // the job skips a volume whose claim has been deleted
             }
         }
     }
 
     /**
-     * Returns the newest snapshot of each volume, or its substitute. Needs no API server.
+     * Returns the snapshot that was taken of each volume, or its substitute. The newest one may be older, if its commit
+     * was delayed, and is used only in a namespace where one of the backup's has expired. Needs no API server.
      *
      * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased
      */
     public List<Snapshot> snapshots() throws RefusedException {
         requireNoJob();
         requireSameVolumes();
-        List<Snapshot> newest = new ArrayList<>();
+        SnapshotIndex index = catalog.index();
+        Set<String> expired = volumes.stream()
+                .filter(Volume::isBound)
+                .map(Volume::source)
+                .filter(source -> !substitutes.containsKey(source)
+                        && index.named(source, name).isEmpty())
+                .map(Source::namespace)
+                .collect(Collectors.toSet());
+        List<Snapshot> selected = new ArrayList<>();
         for (Volume volume : volumes) {
             Source source = volume.source();
             if (substitutes.containsKey(source)) {
-                substitutes.get(source).ifPresent(newest::add);
+                substitutes.get(source).ifPresent(selected::add);
             } else {
-                newest.add(latestCapture(source));
+                Optional<Snapshot> own =
+                        expired.contains(source.namespace()) ? Optional.empty() : index.named(source, name);
+                selected.add(own.or(() -> index.newest(source)).orElseThrow(() -> changed(source)));
             }
         }
-        return newest;
-    }
-
-    /** A capture from before the backup can be listed after the backup's own, if its commit was delayed. */
-    private Snapshot latestCapture(Source volume) throws RefusedException {
-        SnapshotIndex index = catalog.index();
-        Snapshot newest = index.newest(volume).orElseThrow(() -> changed(volume));
-        return index.named(volume, name)
-                .filter(own -> own.time().isAfter(newest.time()))
-                .orElse(newest);
+        return selected;
     }
 
     /** Even a cancelled job counts, because it would continue in the restored site. */

@@ -67,15 +67,28 @@ class VolumeBackupApiIT extends VolumeScenario {
 
     @Test
     void aBackupIgnoresAnEarlierCaptureThatIsListedAfterItsOwn() throws IOException {
-        Snapshot earlier = snapshot("earlier");
+        Snapshot.Contents earlier = snapshot("earlier").contents();
         Files.writeString(rows(original), "acknowledged before the backup");
         BackupSelection backup = new BackupSelection(a.reader, a.jobs, a.catalog);
         backup.takeAvailableSnapshots(a.snapshotter);
         Snapshot own = a.catalog.index().newest(original).orElseThrow();
 
-        a.snapshotter.record(Map.of(original, earlier.contents()), "delayed", Trigger.SCHEDULED);
+        a.snapshotter.record(Map.of(original, earlier.at(Instant.now())), "delayed", Trigger.SCHEDULED);
 
         assertThat(backup.snapshots()).extracting(Snapshot::root).containsExactly(own.root());
+    }
+
+    @Test
+    void theVolumesOfANamespaceAreBackedUpFromOneSnapshotAlthoughTheFirstHasPartlyExpired() throws IOException {
+        Source log = createVolume("log");
+        BackupSelection backup = new BackupSelection(a.reader, a.jobs, a.catalog);
+        backup.takeAvailableSnapshots(a.snapshotter);
+        Snapshot expired = a.catalog.index().newest(log).orElseThrow();
+        a.snapshotter.take(List.of(original, log), "later", Trigger.SCHEDULED, () -> {});
+
+        a.catalog.edit(edit -> edit.remove(expired));
+
+        assertThat(backup.snapshots()).extracting(Snapshot::name).containsExactly("later", "later");
     }
 
     @Test
