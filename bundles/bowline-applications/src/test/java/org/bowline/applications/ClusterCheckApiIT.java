@@ -177,6 +177,18 @@ class ClusterCheckApiIT extends ModuleFixture {
     }
 
     @Test
+    void aDefinitionIsUpgradedAlthoughItIsAlsoAnInstallationHook() throws IOException {
+        String hook = "metadata: {annotations: {helm.sh/hook: pre-install}, ";
+        addPackage("1.0.0", definition(SIZE), "");
+        addPackage("2.0.0", definition(SIZE_AND_COLOUR), definition(SIZE).replace("metadata: {", hook));
+        complete(install(""));
+
+        complete(upgrade(""));
+
+        assertThat(liveDefinition()).contains("colour");
+    }
+
+    @Test
     void theDefinitionOfAnotherReleaseIsNotChanged() throws IOException {
         ObjectNode owned = Fixtures.object(ObjectNode.class, definition(SIZE));
         owned.withObject("/metadata/annotations").put("meta.helm.sh/release-name", "operator");

@@ -46,6 +46,7 @@ final class DefinitionCheck {
         this.server = server;
         this.plan = plan;
         templated = templates.ofKind(ObjectKey.DEFINITION).stream()
+                .filter(definition -> !definition.hook() || definition.isHookOf(plan.action()))
                 .map(Resource::key)
                 .collect(Collectors.toSet());
     }

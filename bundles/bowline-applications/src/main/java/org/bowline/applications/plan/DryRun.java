@@ -54,12 +54,11 @@ final class DryRun implements Handler<ChartObject> {
         }
 
         /** Hooks may delete or migrate what cannot be changed, and may upgrade a definition. */
-        boolean isCertain(boolean hasHooks, boolean foreign) {
-            if (!isInvalid() || (hasHooks && (isImmutable() || oldSchema))) {
-                return false;
-            }
-            boolean mayBeRenamed = object.name().contains("1"); // Helm renders .Release.Revision as 1 here
-            return object.kind().equals(ObjectKey.DEFINITION) || !(foreign || (isImmutable() && mayBeRenamed));
+        boolean isCertain(boolean hasHooks) {
+            boolean mayBeRenamed = object.name().contains("1") // Helm renders .Release.Revision as 1 here
+                    && !object.kind().equals(ObjectKey.DEFINITION);
+            boolean avoidable = isImmutable() ? hasHooks || mayBeRenamed : hasHooks && oldSchema;
+            return isInvalid() && !avoidable;
         }
     }
 
@@ -145,17 +144,18 @@ final class DryRun implements Handler<ChartObject> {
      *
      * @param values the values that the chart was rendered with
      * @param foreign whether another Helm client has created the installed revision. Helm 3 leaves fields that only a
-     *     real upgrade can remove
+     *     real upgrade can remove, which does not apply to the definitions that Bowline applies itself
      */
     void report(Values values, Checked chart, boolean foreign) {
         Stream<String> secrets = Stream.concat(plan.from().secrets(), Revision.secrets(values, chart.rendered()));
         Redactor redactor = new Redactor(secrets.toList());
-        boolean hasHooks = !chart.rendered().hookRuns(plan.action()).isEmpty();
+        boolean hasHooks = chart.rendered().resources().stream().anyMatch(one -> one.isHookOf(plan.action()));
         for (Rejection rejection : rejections) {
             ObjectKey object = rejection.object();
             String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
             String text = DisplayName.sanitise(redactor.apply(finding), MAX_MESSAGE);
-            if (rejection.isCertain(hasHooks, foreign)) {
+            if (rejection.isCertain(hasHooks)
+                    && (!foreign || chart.definitions().contains(object))) {
                 plan.refuse(ApplicationRefusals.REJECTED, "Kubernetes rejects " + text);
             } else {
                 plan.warn("Kubernetes may reject " + text);
