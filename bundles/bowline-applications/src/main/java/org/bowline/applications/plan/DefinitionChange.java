@@ -1,11 +1,14 @@
 package org.bowline.applications.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What applying a CustomResourceDefinition would do. All methods are pure functions.
@@ -16,6 +19,10 @@ import java.util.TreeMap;
 record DefinitionChange(Effect effect, List<String> removed) {
     static final DefinitionChange NEW = new DefinitionChange(Effect.CREATED, List.of());
     private static final int MAX_REMOVED = 5;
+    private static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
+    private static final JsonNode ANYTHING =
+            JsonNodeFactory.instance.objectNode().put(PRESERVE, true);
+    private static final Set<String> NEVER_PRUNED = Set.of("apiVersion", "kind", "metadata"); // at the top level
 
     enum Effect {
         CREATED,
@@ -48,28 +55,44 @@ record DefinitionChange(Effect effect, List<String> removed) {
         return schemas;
     }
 
+    /** Follows the pruning rules in k8s.io/apiextensions-apiserver. A missing schema keeps nothing. */
     private static void addRemoved(String path, JsonNode current, JsonNode next, List<String> removed) {
+        if (current.isMissingNode() || next.equals(ANYTHING)) {
+            return;
+        }
         if (next.isMissingNode()) {
             removed.add(path);
             return;
         }
-        if (keepsAnyField(current) && !keepsAnyField(next)) {
-            removed.add(path + ".*");
+        addRemoved(path + ".*", undeclared(current), undeclared(next), removed);
+        Set<String> names = new TreeSet<>();
+        current.path("properties").fieldNames().forEachRemaining(names::add);
+        next.path("properties").fieldNames().forEachRemaining(names::add);
+        if (!path.contains(".")) {
+            names.removeAll(NEVER_PRUNED);
         }
-        for (Map.Entry<String, JsonNode> field : current.path("properties").properties()) {
-            JsonNode counterpart = next.path("properties").path(field.getKey());
-            if (!counterpart.isMissingNode() || !keepsAnyField(next)) {
-                addRemoved(path + "." + field.getKey(), field.getValue(), counterpart, removed);
-            }
+        for (String name : names) {
+            addRemoved(path + "." + name, field(current, name), field(next, name), removed);
         }
-        for (String elements : List.of("items", "additionalProperties")) {
-            if (current.has(elements) && next.has(elements)) {
-                addRemoved(path + "[]", current.get(elements), next.get(elements), removed);
-            }
+        if (current.has("items") || next.has("items")) {
+            addRemoved(path + "[]", items(current), items(next), removed);
         }
     }
 
-    private static boolean keepsAnyField(JsonNode schema) {
-        return schema.path("x-kubernetes-preserve-unknown-fields").asBoolean() || schema.has("additionalProperties");
+    private static JsonNode field(JsonNode schema, String name) {
+        JsonNode declared = schema.path("properties").path(name);
+        return declared.isMissingNode() ? undeclared(schema) : declared;
+    }
+
+    private static JsonNode undeclared(JsonNode schema) {
+        return schema.has("additionalProperties") ? schema.get("additionalProperties") : preserved(schema);
+    }
+
+    private static JsonNode items(JsonNode schema) {
+        return schema.has("items") ? schema.get("items") : preserved(schema);
+    }
+
+    private static JsonNode preserved(JsonNode schema) {
+        return schema.path(PRESERVE).asBoolean() ? ANYTHING : MissingNode.getInstance();
     }
 }
