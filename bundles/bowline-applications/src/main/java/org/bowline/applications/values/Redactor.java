@@ -1,6 +1,7 @@
 package org.bowline.applications.values;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.api.settings.Settings;
 
-/** Removes known secrets from messages and logs, also if they are split into lines, quoted or in base64. Immutable. */
+/** Removes known secrets from messages and logs, also if they are split into lines, quoted or encoded. Immutable. */
 public final class Redactor {
 
     /** Replacing anything shorter would garble the text, and reveal the secret through the gaps. */
@@ -23,11 +24,19 @@ public final class Redactor {
                         secret.lines().map(String::strip),
                         Stream.of(
                                 new String(JsonStringEncoder.getInstance().quoteAsString(secret)),
+                                urlQuery(secret),
                                 Base64.getEncoder().encodeToString(secret.getBytes(StandardCharsets.UTF_8)))))
                 .filter(form -> form.length() >= MIN_LENGTH)
                 .distinct()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .toList();
+    }
+
+    /** Encodes like the template function {@code urlquery}. */
+    private static String urlQuery(String secret) {
+        return URLEncoder.encode(secret, StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 
     public String apply(String text) {

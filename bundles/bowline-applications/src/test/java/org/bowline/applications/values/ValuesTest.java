@@ -136,5 +136,7 @@ class ValuesTest {
 
         assertThat(redactor.apply("a line two b \"line \\\"one\\\"\\nline two\" bGluZSAib25lIgpsaW5lIHR3bw=="))
                 .isEqualTo("a ******** b \"********\" ********");
+        assertThat(new Redactor(List.of("p@ss w*~")).apply("pg://u:p%40ss+w%2A~@h"))
+                .isEqualTo("pg://u:********@h");
     }
 }
