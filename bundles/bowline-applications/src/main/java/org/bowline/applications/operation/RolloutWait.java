@@ -55,16 +55,16 @@ final class RolloutWait {
         if (generations.entrySet().stream().anyMatch(one -> rollout.generation(one.getKey()) < one.getValue())) {
             return List.of("This node's view of the cluster lacks the new revision");
         }
-        for (Pod pod : rollout.podsToReplace()) {
-            new Workloads(kubernetes.api()).deleteIfUnchanged(pod);
-        }
         Map<String, Integer> running = rollout.unprobedPods();
         if (!running.equals(unprobed)) {
             unprobed = running;
             unchangedSince = nanoTime.getAsLong();
         }
-        List<String> unready = rollout.pending();
         boolean settled = running.isEmpty() || nanoTime.getAsLong() - unchangedSince >= MIN_UPTIME.toNanos();
+        for (Pod pod : rollout.podsToReplace(settled)) {
+            new Workloads(kubernetes.api()).deleteIfUnchanged(pod);
+        }
+        List<String> unready = rollout.pending();
         return !unready.isEmpty() || settled ? unready : List.of("A container without a readiness probe has restarted");
     }
 }

@@ -90,24 +90,26 @@ public final class PodRollout {
     /**
      * Returns the pods to delete now, because their workloads have the update strategy {@code OnDelete}. A ready pod is
      * returned only while all others of its workload are ready.
+     *
+     * @param settled whether the {@link #unprobedPods} have been up for long enough to count as ready
      */
-    public List<Pod> podsToReplace() {
+    public List<Pod> podsToReplace(boolean settled) {
         List<Pod> next = new ArrayList<>();
         for (Resource workload : cluster.isStale() ? List.<Resource>of() : chart.workloads()) {
             WorkloadProgress.of(cluster, workload.key())
                     .filter(progress -> progress.observed() && progress.outdated() > 0)
-                    .flatMap(progress -> nextPod(progress, pods(workload)))
+                    .flatMap(progress -> nextPod(progress, pods(workload), settled))
                     .ifPresent(next::add);
         }
         return next;
     }
 
-    private static Optional<Pod> nextPod(WorkloadProgress progress, List<PodState> pods) {
+    private static Optional<Pod> nextPod(WorkloadProgress progress, List<PodState> pods, boolean settled) {
         if (pods.stream().anyMatch(pod -> pod.pod().isMarkedForDeletion() && !pod.lost())) {
             return Optional.empty();
         }
         long ready = pods.stream().filter(PodState::isReady).count();
-        boolean allReady = Math.min(ready, progress.available()) >= progress.desired();
+        boolean allReady = settled && Math.min(ready, progress.available()) >= progress.desired();
         return pods.stream()
                 .filter(pod -> !pod.lost() && progress.replacedOnDelete().test(pod.pod()))
                 .filter(pod -> allReady || !pod.isReady())

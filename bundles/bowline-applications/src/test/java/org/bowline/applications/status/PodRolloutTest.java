@@ -71,7 +71,7 @@ class PodRolloutTest {
     }
 
     private static List<String> replaced(StatefulSet set, Pod first, Pod second) {
-        return rollout("StatefulSet", set, first, second).podsToReplace().stream()
+        return rollout("StatefulSet", set, first, second).podsToReplace(true).stream()
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
     }
@@ -104,8 +104,8 @@ class PodRolloutTest {
 
         ClusterState due = ClusterState.of(statefulSet(ON_DELETE, 0, 0), pod("StatefulSet", 0, "old", false));
         ClusterState stale = due.withAge(ClusterState.MAX_AGE);
-        assertThat(rollout("StatefulSet", due).podsToReplace()).hasSize(1);
-        assertThat(rollout("StatefulSet", stale).podsToReplace()).isEmpty();
+        assertThat(rollout("StatefulSet", due).podsToReplace(false)).hasSize(1);
+        assertThat(rollout("StatefulSet", stale).podsToReplace(true)).isEmpty();
         assertThat(new PodRollout(stale, NODES, Rendered.NONE).pending()).hasSize(1);
     }
 
@@ -115,6 +115,10 @@ class PodRolloutTest {
         Pod second = pod("StatefulSet", 1, "old", true);
         assertThat(replaced(statefulSet(ROLLING, 0, 2), first, second)).isEmpty();
         assertThat(replaced(statefulSet(ON_DELETE, 0, 2), first, second)).containsExactly("db-1");
+
+        assertThat(rollout("StatefulSet", statefulSet(ON_DELETE, 0, 2), first, second)
+                        .podsToReplace(false))
+                .isEmpty();
 
         second.getMetadata().setDeletionTimestamp("2026-01-01T00:00:00Z");
         assertThat(replaced(statefulSet(ON_DELETE, 0, 2), first, second)).isEmpty();
@@ -143,7 +147,7 @@ class PodRolloutTest {
         Pod old = pod("DaemonSet", 0, "old", true);
 
         assertThat(rollout("DaemonSet", set, old, pod("DaemonSet", 1, "new", true))
-                        .podsToReplace())
+                        .podsToReplace(true))
                 .containsExactly(old);
     }
 
