@@ -165,6 +165,26 @@ class ClusterCheckApiIT extends ModuleFixture {
     }
 
     @Test
+    void aRollbackNamesTheFieldsThatItsDefinitionsLack() throws IOException {
+        content.addPackage("1.0.0", definition(SIZE));
+        content.addPackage("2.0.0", definition(SIZE_AND_COLOUR));
+        complete(install(""));
+        complete(upgrade(""));
+
+        assertThat(rollback(false).plan().warnings()).anyMatch(text -> text.contains("v1.spec.colour"));
+    }
+
+    @Test
+    void aNewDefinitionThatIsAlsoATemplateIsLeftToHelm() throws IOException {
+        complete(install(""));
+        addPackage("2.0.0", definition(SIZE), definition(SIZE));
+
+        complete(upgrade(""));
+
+        assertThat(liveDefinition()).contains("meta.helm.sh/release-name");
+    }
+
+    @Test
     void aKeptDefinitionSurvivesItsMoveFromTheTemplatesToItsDirectory() throws IOException {
         String kept = "metadata: {annotations: {helm.sh/resource-policy: keep}, ";
         content.addPackage("1.0.0", definition(SIZE).replace("metadata: {", kept));

@@ -170,7 +170,7 @@ public abstract class ModuleFixture {
         Planner planner = new Planner(
                 kubernetes,
                 packages,
-                new ClusterCheck(kubernetes, helm),
+                new ClusterCheck(kubernetes, helm, releases),
                 releases,
                 new ImageCheck(content, content.catalog(), presence),
                 monitor,

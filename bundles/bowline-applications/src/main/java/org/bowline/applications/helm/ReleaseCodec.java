@@ -82,7 +82,7 @@ final class ReleaseCodec {
     }
 
     /** Returns the objects and the hooks, except for those that only {@code helm test} runs. */
-    private static String manifests(ObjectNode release) {
+    static String manifests(ObjectNode release) {
         StringJoiner documents =
                 new StringJoiner("\n---\n").add(release.path("manifest").asText());
         for (JsonNode hook : release.path("hooks")) {

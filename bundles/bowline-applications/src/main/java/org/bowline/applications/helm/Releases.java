@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.io.StringReader;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.base.yaml.YamlDocuments.Handler;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.osgi.service.component.annotations.Activate;
@@ -135,6 +137,20 @@ public final class Releases {
         synchronized (decoding) {
             known = recall(stored);
             return known.isPresent() ? known.get() : load(stored);
+        }
+    }
+
+    /** Passes on each object of a revision that {@link #read} has accepted, including its hooks. */
+    public void forEachObject(Stored stored, Handler<ChartObject> handler) throws IOException {
+        try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {
+            String manifests;
+            synchronized (decoding) {
+                try (MemoryBudget tree = budget.part()) {
+                    manifests = ReleaseCodec.manifests(decode(fetch(stored), tree));
+                }
+                budget.charge(2L * manifests.length());
+            }
+            ChartObject.forEach(new StringReader(manifests), stored.release().namespace(), budget, handler);
         }
     }
 

@@ -3,10 +3,12 @@ package org.bowline.applications.plan;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.List;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.ServerObjects;
@@ -23,6 +25,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class ClusterCheck {
     private final KubernetesAccess kubernetes;
     private final Helm helm;
+    private final Releases releases;
 
     /**
      * @param rendered the templates
@@ -31,9 +34,10 @@ public final class ClusterCheck {
     record Checked(Rendered rendered, List<ObjectKey> definitions) {}
 
     @Activate
-    public ClusterCheck(@Reference KubernetesAccess kubernetes, @Reference Helm helm) {
+    public ClusterCheck(@Reference KubernetesAccess kubernetes, @Reference Helm helm, @Reference Releases releases) {
         this.kubernetes = kubernetes;
         this.helm = helm;
+        this.releases = releases;
     }
 
     /** See {@link Helm#render}. */
@@ -71,6 +75,24 @@ public final class ClusterCheck {
                 upgrade && state.application().creatorOf(state.deployed()).isEmpty();
         dryRun.report(input.values(), checked, foreign);
         return checked;
+    }
+
+    /** Adds to the plan how a rollback changes the definitions among a revision's templates. */
+    void checkDefinitions(PlanBuilder plan, Releases.Stored target) throws IOException {
+        Rendered templates = releases.read(target).rendered();
+        if (templates.ofKind(ObjectKey.DEFINITION).isEmpty()) {
+            return;
+        }
+        ServerObjects server = new ServerObjects(kubernetes.api());
+        DefinitionCheck definitions = new DefinitionCheck(server, plan, templates);
+        releases.forEachObject(target, object -> {
+            if (definitions.isTemplated(object.key())) {
+                try (MemoryBudget budget = MemoryBudget.open("The definition")) {
+                    definitions.add(object, server.dryRun(object, budget), budget);
+                }
+            }
+        });
+        definitions.report(List.of());
     }
 
     /** Adds to the plan what the next revision needs and the cluster lacks. */

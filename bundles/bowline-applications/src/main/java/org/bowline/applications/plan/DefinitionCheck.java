@@ -51,6 +51,11 @@ final class DefinitionCheck {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether Helm applies the definition. A copy in a {@code crds} directory is then ignored. */
+    boolean isTemplated(ObjectKey definition) {
+        return templated.contains(definition);
+    }
+
     /** Returns whether the definition is ignored, because an earlier subchart's {@code crds} directory has it too. */
     boolean isDuplicate(ObjectKey definition) {
         return findings.containsKey(definition) && !templated.contains(definition);
@@ -59,7 +64,7 @@ final class DefinitionCheck {
     /**
      * Compares a definition with the cluster's. Blocks on the API server.
      *
-     * @param dryRun a success, or the rejection of an invalid definition
+     * @param dryRun the result of submitting the definition
      * @return false if the cluster keeps its own definition
      */
     boolean add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
@@ -142,9 +147,7 @@ final class DefinitionCheck {
                 section.warning("The cluster keeps its definition " + key.name() + ", because " + finding.obstacle());
                 return;
             }
-            // If the templates have the definition too, only their copy has been compared with the cluster's.
-            if (inDirectory.contains(key)
-                    && (!templated.contains(key) || finding.change().equals(DefinitionChange.NEW))) {
+            if (inDirectory.contains(key) && !templated.contains(key)) {
                 applied.add(key);
             }
             describe(section, key.name(), finding.change());

@@ -188,7 +188,8 @@ public final class Planner {
             ReleaseState state, Optional<Integer> revision, boolean withData, Optional<Integer> timeout, Actor actor)
             throws IOException {
         PlanBuilder plan = begin(Action.ROLLBACK, state);
-        Revision to = releases.read(Preconditions.rollbackTarget(state, revision));
+        Releases.Stored stored = Preconditions.rollbackTarget(state, revision);
+        Revision to = releases.read(stored);
         plan.basedOn("revision " + to.number());
         Optional<Request> original = state.application().creatorOf(to.number()).map(Application.Finished::request);
         Optional<Digest> id = original.map(Request::source);
@@ -202,6 +203,7 @@ public final class Planner {
                         .filter(one -> one.status() == Signature.Status.TRUSTED)
                         .isPresent();
         check(plan, state, to);
+        cluster.checkDefinitions(plan, stored);
         if (!signed && requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }
