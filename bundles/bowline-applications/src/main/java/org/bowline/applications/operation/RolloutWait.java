@@ -4,8 +4,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
@@ -22,6 +24,7 @@ final class RolloutWait {
     private final Rendered chart;
     private final LongSupplier nanoTime;
     private final Map<ObjectKey, Long> generations = new HashMap<>();
+    private final Set<String> replaced = new HashSet<>(); // uids
     private List<String> pending = List.of();
     private Map<String, Integer> unprobed = Map.of();
     private long unchangedSince; // nanoTime
@@ -33,7 +36,8 @@ final class RolloutWait {
     }
 
     /**
-     * Call this after Helm has finished. Blocks for up to the timeout and {@link #MIN_UPTIME}.
+     * Call this after Helm has finished. Blocks for up to the timeout and {@link #MIN_UPTIME}, which is added again for
+     * each replaced pod.
      *
      * @return what is not ready; empty if the rollout is complete
      */
@@ -45,7 +49,7 @@ final class RolloutWait {
         long deadline = nanoTime.getAsLong() + timeout.plus(MIN_UPTIME).toNanos();
         attempt.await(() -> {
             pending = advance();
-            return pending.isEmpty() || nanoTime.getAsLong() - deadline >= 0;
+            return pending.isEmpty() || nanoTime.getAsLong() - deadline >= replaced.size() * MIN_UPTIME.toNanos();
         });
         return pending;
     }
@@ -63,6 +67,7 @@ final class RolloutWait {
         boolean settled = running.isEmpty() || nanoTime.getAsLong() - unchangedSince >= MIN_UPTIME.toNanos();
         for (Pod pod : rollout.podsToReplace(settled)) {
             new Workloads(kubernetes.api()).deleteIfUnchanged(pod);
+            replaced.add(pod.getMetadata().getUid());
         }
         List<String> unready = rollout.pending();
         return !unready.isEmpty() || settled ? unready : List.of("A container without a readiness probe has restarted");
