@@ -107,7 +107,8 @@ class ClusterCheckApiIT extends ModuleFixture {
         String twice = definition(SIZE) + "---\n" + definition(SIZE);
         addPackage("1.0.0", twice, queue("size: 1"));
         complete(install(""));
-        String second = "    - {name: v2, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}\n";
+        String schema = "{openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}";
+        String second = "    - {name: v2, served: true, storage: true, schema: " + schema + "}\n";
         addPackage("2.0.0", definition(SIZE).replace("storage: true", "storage: false") + second, queue("size: 1"));
         start(upgrade("mode: rejected"));
         assertThat(finish(steps)).contains("Rolled back to 1.0.0");
@@ -198,9 +199,10 @@ class ClusterCheckApiIT extends ModuleFixture {
 
     @Test
     void aDefinitionIsUpgradedAlthoughItIsAlsoAnInstallationHook() throws IOException {
-        String hook = "metadata: {annotations: {helm.sh/hook: pre-install}, ";
-        addPackage("1.0.0", definition(SIZE), "");
-        addPackage("2.0.0", definition(SIZE_AND_COLOUR), definition(SIZE).replace("metadata: {", hook));
+        String hook = "metadata: {annotations: {helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-failed}, ";
+        String asHook = definition(SIZE).replace("metadata: {", hook);
+        addPackage("1.0.0", definition(SIZE), asHook + "---\n" + queue("size: 1"));
+        addPackage("2.0.0", definition(SIZE_AND_COLOUR), asHook);
         complete(install(""));
 
         complete(upgrade(""));

@@ -3,6 +3,7 @@ package org.bowline.applications.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,11 @@ record DefinitionChange(Effect effect, List<String> removed) {
     static final DefinitionChange NEW = new DefinitionChange(Effect.CREATED, List.of());
     private static final int MAX_REMOVED = 5;
     private static final String PRESERVE = "x-kubernetes-preserve-unknown-fields";
+    private static final String EMBEDDED = "x-kubernetes-embedded-resource";
+    private static final String SCHEMA = "/schema/openAPIV3Schema";
     private static final JsonNode ANYTHING =
             JsonNodeFactory.instance.objectNode().put(PRESERVE, true);
-    private static final Set<String> NEVER_PRUNED = Set.of("apiVersion", "kind", "metadata"); // at the top level
+    private static final Set<String> NEVER_PRUNED = Set.of("apiVersion", "kind", "metadata"); // in a resource
 
     enum Effect {
         CREATED,
@@ -40,8 +43,15 @@ record DefinitionChange(Effect effect, List<String> removed) {
         schemas(current)
                 .forEach((version, schema) -> addRemoved(
                         version, schema, nextSchemas.getOrDefault(version, MissingNode.getInstance()), removed));
+        JsonNode stored = storageVersion(current);
+        JsonNode nextStored = storageVersion(next);
+        boolean converted = next.at("/spec/conversion/strategy").asText().equals("Webhook")
+                && !stored.path("name").equals(nextStored.path("name"));
+        if (!converted) { // each write prunes an object to the storage version
+            addRemoved(stored.path("name").asText(), stored.at(SCHEMA), nextStored.at(SCHEMA), removed);
+        }
         return new DefinitionChange(
-                Effect.UPDATED, removed.stream().limit(MAX_REMOVED).toList());
+                Effect.UPDATED, removed.stream().distinct().limit(MAX_REMOVED).toList());
     }
 
     /** Returns the schema of each served version. */
@@ -49,10 +59,19 @@ record DefinitionChange(Effect effect, List<String> removed) {
         Map<String, JsonNode> schemas = new TreeMap<>();
         for (JsonNode version : definition.at("/spec/versions")) {
             if (version.path("served").asBoolean()) {
-                schemas.put(version.path("name").asText(), version.at("/schema/openAPIV3Schema"));
+                schemas.put(version.path("name").asText(), version.at(SCHEMA));
             }
         }
         return schemas;
+    }
+
+    private static JsonNode storageVersion(JsonNode definition) {
+        return definition
+                .at("/spec/versions")
+                .valueStream()
+                .filter(version -> version.path("storage").asBoolean())
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 
     /** Follows the pruning rules in k8s.io/apiextensions-apiserver. A missing schema keeps nothing. */
@@ -70,6 +89,8 @@ record DefinitionChange(Effect effect, List<String> removed) {
         next.path("properties").fieldNames().forEachRemaining(names::add);
         if (!path.contains(".")) {
             names.removeAll(NEVER_PRUNED);
+        } else if (current.path(EMBEDDED).asBoolean()) {
+            names.addAll(NEVER_PRUNED);
         }
         for (String name : names) {
             addRemoved(path + "." + name, field(current, name), field(next, name), removed);
@@ -80,6 +101,9 @@ record DefinitionChange(Effect effect, List<String> removed) {
     }
 
     private static JsonNode field(JsonNode schema, String name) {
+        if (schema.path(EMBEDDED).asBoolean() && NEVER_PRUNED.contains(name)) {
+            return ANYTHING;
+        }
         JsonNode declared = schema.path("properties").path(name);
         return declared.isMissingNode() ? undeclared(schema) : declared;
     }
@@ -89,7 +113,10 @@ record DefinitionChange(Effect effect, List<String> removed) {
     }
 
     private static JsonNode items(JsonNode schema) {
-        return schema.has("items") ? schema.get("items") : preserved(schema);
+        if (!(schema.path("items") instanceof ObjectNode items)) {
+            return preserved(schema);
+        }
+        return schema.path(PRESERVE).asBoolean() ? items.deepCopy().put(PRESERVE, true) : items;
     }
 
     private static JsonNode preserved(JsonNode schema) {

@@ -3,6 +3,7 @@ package org.bowline.applications.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.values.Values;
@@ -29,6 +30,7 @@ class DefinitionChangeTest {
             {items: {properties: {a: {}}}}               | {properties: {a: {}}}                        | v1.spec[]
             {properties: {a: {properties: {b: {}}}}}     | {additionalProperties: {}}                   | v1.spec.a.b
             {x-kubernetes-preserve-unknown-fields: true} | {additionalProperties: {}}                   | v1.spec.*.*
+            {x-kubernetes-embedded-resource: true}       | {}    | v1.spec.apiVersion v1.spec.kind v1.spec.metadata
             """)
     void findsTheFieldsThatWouldBePruned(String current, String next, String removed) throws IOException {
         DefinitionChange change = DefinitionChange.between(definition("v1", current), definition("v1", next));
@@ -46,6 +48,23 @@ class DefinitionChangeTest {
 
         assertThat(DefinitionChange.between(current, narrower).removed()).containsExactly("v1.spec.tls.*");
         assertThat(DefinitionChange.between(current, same).removed()).isEmpty();
+
+        JsonNode list = definition("v1", "{%s, items: {}}".formatted(preserve));
+        JsonNode narrowerList = definition("v1", "{%s, items: {properties: {tls: {}}}}".formatted(preserve));
+        assertThat(DefinitionChange.between(list, narrowerList).removed()).containsExactly("v1.spec[].tls.*");
+    }
+
+    @Test
+    void aNarrowerStorageVersionPrunesUnlessAWebhookConverts() throws IOException {
+        JsonNode current = definition("v1", "{properties: {a: {}}}");
+        JsonNode next = current.deepCopy();
+        JsonNode added = definition("v2", "{}").at("/spec/versions/0");
+        current.withObject("/spec/versions/0").put("storage", true);
+        next.withObject("/spec").withArrayProperty("versions").add(((ObjectNode) added).put("storage", true));
+        assertThat(DefinitionChange.between(current, next).removed()).containsExactly("v1.spec.a");
+
+        next.withObject("/spec/conversion").put("strategy", "Webhook");
+        assertThat(DefinitionChange.between(current, next).removed()).isEmpty();
     }
 
     @Test
