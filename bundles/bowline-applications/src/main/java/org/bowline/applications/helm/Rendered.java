@@ -74,6 +74,11 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             return !Collections.disjoint(hookEvents, action.hookEvents());
         }
 
+        /** Returns whether this is a Job or a Pod that Helm runs as a hook of the action. */
+        public boolean runsAsHookOf(Action action) {
+            return (kind.equals("Job") || kind.equals("Pod")) && isHookOf(action);
+        }
+
         public boolean isWorkload() {
             return WORKLOADS.contains(kind) && !hook();
         }
@@ -207,8 +212,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
     /** Returns the Jobs and Pods that Helm runs as hooks of an action. */
     public List<ObjectKey> hookRuns(Action action) {
         return resources.stream()
-                .filter(one -> one.kind().equals("Job") || one.kind().equals("Pod"))
-                .filter(one -> one.isHookOf(action) && !one.name().isEmpty()) // it may have a generateName
+                .filter(one -> one.runsAsHookOf(action) && !one.name().isEmpty()) // it may have a generateName
                 .map(Resource::key)
                 .toList();
     }

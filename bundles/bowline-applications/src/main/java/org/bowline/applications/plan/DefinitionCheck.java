@@ -38,6 +38,7 @@ final class DefinitionCheck {
 
     private final ServerObjects server;
     private final PlanBuilder plan;
+    private final Rendered templates;
     private final Set<ObjectKey> templated;
     private final Map<ObjectKey, Finding> findings = new LinkedHashMap<>();
 
@@ -45,13 +46,14 @@ final class DefinitionCheck {
     DefinitionCheck(ServerObjects server, PlanBuilder plan, Rendered templates) {
         this.server = server;
         this.plan = plan;
+        this.templates = templates;
         templated = templates.ofKind(ObjectKey.DEFINITION).stream()
                 .filter(definition -> !definition.hook() || definition.isHookOf(plan.action()))
                 .map(Resource::key)
                 .collect(Collectors.toSet());
     }
 
-    /** Returns whether Helm applies the definition. A copy in a {@code crds} directory is then ignored. */
+    /** Returns whether Helm applies the definition. */
     boolean isTemplated(ObjectKey definition) {
         return templated.contains(definition);
     }
@@ -147,7 +149,9 @@ final class DefinitionCheck {
                 section.warning("The cluster keeps its definition " + key.name() + ", because " + finding.obstacle());
                 return;
             }
-            if (inDirectory.contains(key) && !templated.contains(key)) {
+            // Helm needs the kind before it runs a hook, and checks the ownership only of other templates.
+            boolean beforeHook = finding.change().equals(DefinitionChange.NEW) && !templates.declares(key);
+            if (inDirectory.contains(key) && (!templated.contains(key) || beforeHook)) {
                 applied.add(key);
             }
             describe(section, key.name(), finding.change());

@@ -131,9 +131,12 @@ final class DryRun implements Handler<ChartObject> {
             }
             String message = moved ? reply.message().replace(EMPTY_NAMESPACE, namespace) : reply.message();
             Rejection rejection = new Rejection(object.key(), reply.status(), message, oldSchema);
-            boolean recreated = hook && rejection.isImmutable();
+            // Helm recreates a hook, and an operator may have upgraded the hook's definition by then.
+            boolean mayPassLater = hook && (rejection.isImmutable() || oldSchema);
             boolean notMoved = moved && message.contains("does not match the namespace"); // it may be a YAML alias
-            if (!recreated && !notMoved && !MISSING_DEPENDENCY.matcher(message).find()) {
+            if (!mayPassLater
+                    && !notMoved
+                    && !MISSING_DEPENDENCY.matcher(message).find()) {
                 rejections.add(rejection);
             }
         }
@@ -149,7 +152,7 @@ final class DryRun implements Handler<ChartObject> {
     void report(Values values, Checked chart, boolean foreign) {
         Stream<String> secrets = Stream.concat(plan.from().secrets(), Revision.secrets(values, chart.rendered()));
         Redactor redactor = new Redactor(secrets.toList());
-        boolean hasHooks = chart.rendered().resources().stream().anyMatch(one -> one.isHookOf(plan.action()));
+        boolean hasHooks = chart.rendered().resources().stream().anyMatch(one -> one.runsAsHookOf(plan.action()));
         for (Rejection rejection : rejections) {
             ObjectKey object = rejection.object();
             String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
