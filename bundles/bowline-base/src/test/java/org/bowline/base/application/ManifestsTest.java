@@ -22,6 +22,21 @@ class ManifestsTest {
     private final MemoryBudget budget = MemoryBudget.open("The chart");
 
     @Test
+    void theApiGroupPrecedesTheVersionAndIsEmptyForTheCoreGroup() throws IOException {
+        List<String> groups = new ArrayList<>();
+
+        Manifests.forEachObject(new StringReader("""
+                {kind: Ingress, apiVersion: networking.k8s.io/v1}
+                ---
+                {kind: Pod, apiVersion: v1}
+                ---
+                {kind: Pod}
+                """), budget, object -> groups.add(Manifests.apiGroup(object)));
+
+        assertThat(groups).containsExactly("networking.k8s.io", "", "");
+    }
+
+    @Test
     void findsImagesInListsAndCustomResourcesButNotInSchemas() throws IOException {
         List<String> images = new ArrayList<>();
 
