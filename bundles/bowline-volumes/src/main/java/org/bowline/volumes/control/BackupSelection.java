@@ -44,6 +44,7 @@ public final class BackupSelection {
     private final Set<String> earlierJobs;
     private final ClusterVolumes cluster;
     private final List<Volume> volumes;
+    private final Map<Source, Snapshot> taken = new HashMap<>();
     private final Map<Source, Optional<Snapshot>> substitutes = new HashMap<>(); // empty if the volume is omitted
     private final Map<Source, String> gaps = new LinkedHashMap<>();
     private final Map<Source, Set<Digest>> rejected = new HashMap<>();
@@ -89,7 +90,7 @@ public final class BackupSelection {
         }
         batches.forEach((batch, sources) -> {
             try {
-                snapshotter.take(sources, name, batch.trigger(), () -> {});
+                take(snapshotter, sources, batch.trigger());
             } catch (IOException e) {
                 sources.forEach(source -> substitute(source, SnapshotRefusals.detail(e)));
             }
@@ -132,8 +133,7 @@ public final class BackupSelection {
         }
         for (Volume volume : volumes) {
             if (!volume.isBound() && isReadable(volume)) {
-                Source source = volume.source();
-                snapshotter.take(List.of(source), name, Trigger.RELEASED, () -> {});
+                take(snapshotter, List.of(volume.source()), Trigger.RELEASED);
             }
         }
     }
@@ -184,42 +184,53 @@ public final class BackupSelection {
             throw new RefusedException(
                     SnapshotRefusals.FAILED, "Cannot take a snapshot of " + namespace + ". " + e.detail() + EXCLUDE, e);
         }
-        for (Source source : cluster.volumes().bound(namespace)) {
-            if (catalog.index().named(source, name).isEmpty()) {
-                throw changed(source); // the job skips a volume whose claim has been deleted
-            }
+        requireTaken(cluster.volumes().bound(namespace)); // the job skips a volume whose claim has been deleted
+    }
+
+    private void take(Snapshotter snapshotter, List<Source> sources, Trigger trigger) throws IOException {
+        snapshotter.take(sources, name, trigger, () -> {});
+        requireTaken(sources);
+    }
+
+    private void requireTaken(List<Source> sources) throws RefusedException {
+        for (Source source : sources) {
+            taken.put(source, catalog.index().named(source, name).orElseThrow(() -> changed(source)));
         }
     }
 
     /**
-     * Returns the snapshot that was taken of each volume, or its substitute. The newest one may be older, if its commit
-     * was delayed, and is used only in a namespace where one of the backup's has expired. Needs no API server.
+     * Returns the newest snapshot of each volume, or its substitute. Needs no API server.
      *
-     * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased
+     * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased, or if
+     *     its snapshot has been deleted
      */
     public List<Snapshot> snapshots() throws RefusedException {
         requireNoJob();
         requireSameVolumes();
         SnapshotIndex index = catalog.index();
-        Set<String> expired = volumes.stream()
-                .filter(Volume::isBound)
-                .map(Volume::source)
-                .filter(source -> !substitutes.containsKey(source)
-                        && index.named(source, name).isEmpty())
-                .map(Source::namespace)
-                .collect(Collectors.toSet());
         List<Snapshot> selected = new ArrayList<>();
         for (Volume volume : volumes) {
             Source source = volume.source();
             if (substitutes.containsKey(source)) {
                 substitutes.get(source).ifPresent(selected::add);
             } else {
-                Optional<Snapshot> own =
-                        expired.contains(source.namespace()) ? Optional.empty() : index.named(source, name);
-                selected.add(own.or(() -> index.newest(source)).orElseThrow(() -> changed(source)));
+                selected.add(newest(index, source));
             }
         }
         return selected;
+    }
+
+    /** The backup's own snapshot may have expired, but an earlier one would lack writes. */
+    private Snapshot newest(SnapshotIndex index, Source volume) throws RefusedException {
+        long required = Optional.ofNullable(taken.get(volume))
+                .or(() -> cluster.snapshots().newest(volume)) // the last state of an unreadable volume
+                .map(Snapshot::number)
+                .orElse(0L);
+        return index.newest(volume)
+                .filter(newest -> newest.number() >= required)
+                .orElseThrow(() -> new RefusedException(
+                        SnapshotRefusals.BUSY,
+                        "The snapshot of " + volume.claim() + " was deleted during the backup. Start the backup again"));
     }
 
     /** Even a cancelled job counts, because it would continue in the restored site. */

@@ -1,5 +1,7 @@
 package org.bowline.volumes.control;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.bowline.volumes.state.SnapshotIndex;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +28,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
 /**
- * Takes snapshots from a control-plane node, or from the leader of a group without a cluster. Thread-safe. Calls block
- * on the API server and on other hosts.
+ * Takes snapshots from a control-plane node, or from the leader of a group without a cluster. A volume's snapshots are
+ * listed in the order of their capture. Thread-safe. Calls block on the API server and on other hosts.
  */
 @Component(service = Snapshotter.class)
 public final class Snapshotter {
@@ -123,8 +125,34 @@ public final class Snapshotter {
                 names,
                 hooks,
                 trigger == Trigger.PRECOPY ? Duration.ZERO : cluster.policy().maxPause());
-        Map<String, Snapshot.Contents> taken = tasks.take(host, jobId + "/" + name + names, request, watcher);
+        AtomicBoolean overtaken = new AtomicBoolean();
+        do {
+            // Another capture that is listed from now on may be the later one. The host then repeats this one.
+            List<Long> newest = newestNumbers(volumes);
+            Map<Source, Snapshot.Contents> taken =
+                    validate(volumes, tasks.take(host, jobId + "/" + name + names, request, watcher));
+            watcher.check();
+            refuseIfAny(awaitingBackup(volumes)); // the import may have finished in the meantime
+            ClusterVolumes current = read();
+            catalog.edit(edit -> {
+                overtaken.set(!newestNumbers(volumes).equals(newest));
+                if (!overtaken.get()) {
+                    add(edit, current, taken, name, trigger);
+                }
+            });
+        } while (overtaken.get());
+    }
 
+    /** Returns the number of each volume's newest snapshot, or 0. */
+    private List<Long> newestNumbers(List<Source> volumes) {
+        SnapshotIndex index = catalog.index();
+        return volumes.stream()
+                .map(volume -> index.newest(volume).map(Snapshot::number).orElse(0L))
+                .toList();
+    }
+
+    private Map<Source, Snapshot.Contents> validate(List<Source> volumes, Map<String, Snapshot.Contents> taken)
+            throws IOException {
         Map<Source, Snapshot.Contents> checked = new HashMap<>();
         for (Source volume : volumes) {
             Origin origin = catalog.origins().of(volume.volume()).orElse(null);
@@ -133,9 +161,7 @@ public final class Snapshotter {
                     validate(read(), volume, taken.get(volume.volume()), Instant.now())
                             .withOrigin(origin));
         }
-        watcher.check();
-        refuseIfAny(awaitingBackup(volumes)); // the import may have finished in the meantime
-        record(checked, name, trigger);
+        return checked;
     }
 
     /** Checks what an untrusted host has returned for its volume. The result's time is not in the future. */
@@ -162,11 +188,15 @@ public final class Snapshotter {
     /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
     void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
         ClusterVolumes cluster = read();
+        catalog.edit(edit -> add(edit, cluster, snapshots, name, trigger));
+    }
+
+    private void add(SnapshotCatalog.Edit edit, ClusterVolumes cluster, Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) {
         // A host must not fill other disks with volumes that it has invented.
         int copies = trigger == Trigger.RECOVERED || trigger == Trigger.PRECOPY
                 ? 0
                 : cluster.policy().copies();
-        catalog.edit(edit -> snapshots.forEach((volume, contents) -> {
+        snapshots.forEach((volume, contents) -> {
             if (catalog.index().named(volume, name).isEmpty()) {
                 List<HostId> holders = new ArrayList<>(
                         cluster.nodes().isEmpty()
@@ -175,6 +205,6 @@ public final class Snapshotter {
                 holders.add(volume.host());
                 edit.add(name, trigger, volume, contents, holders);
             }
-        }));
+        });
     }
 }

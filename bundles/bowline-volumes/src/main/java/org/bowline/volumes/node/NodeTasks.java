@@ -1,5 +1,6 @@
 package org.bowline.volumes.node;
 
+import java.util.Collections;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -107,7 +108,11 @@ public final class NodeTasks implements ProtocolHandler {
             @Nullable Map<String, Snapshot.Contents> result,
             @Nullable String failure) {}
 
-    private record Task(Future<Map<String, Snapshot.Contents>> result, long polledAt) {}
+    private record Task(Future<Map<String, Snapshot.Contents>> result, @Nullable Take take, long polledAt) {
+        boolean hasCapturedAnyOf(List<String> volumes) {
+            return take != null && result.isDone() && !Collections.disjoint(take.volumes(), volumes);
+        }
+    }
 
     private final Group group;
     private final Rpc rpc;
@@ -158,7 +163,10 @@ public final class NodeTasks implements ProtocolHandler {
         }
     }
 
-    /** Takes a snapshot, and returns the untrusted contents by volume. */
+    /**
+     * Takes a snapshot, and returns the untrusted contents by volume. A repeated call takes it again if one of the
+     * volumes has been captured since.
+     */
     public Map<String, Snapshot.Contents> take(HostId host, String key, Take request, Watcher watcher)
             throws IOException {
         return call(host, Method.TAKE, new Call(key, catalog.serial(), request, null), watcher);
@@ -267,7 +275,7 @@ public final class NodeTasks implements ProtocolHandler {
         cancelAbandoned();
         Task known = tasks.get(call.key());
         Future<Map<String, Snapshot.Contents>> result = known != null ? known.result() : submit(method, call);
-        tasks.put(call.key(), new Task(result, System.nanoTime()));
+        tasks.put(call.key(), new Task(result, call.take(), System.nanoTime()));
         return result;
     }
 
@@ -313,9 +321,14 @@ public final class NodeTasks implements ProtocolHandler {
                     throw new IOException("the volume was erased during its snapshot");
                 }
                 contents.values().forEach(one -> local.pin(one.root()));
+                forgetEarlierCaptures(request.volumes());
                 return contents;
             }
         });
+    }
+
+    private synchronized void forgetEarlierCaptures(List<String> captured) {
+        tasks.values().removeIf(task -> task.hasCapturedAnyOf(captured));
     }
 
     private List<String> exec(ContainerHook hook, String command) {

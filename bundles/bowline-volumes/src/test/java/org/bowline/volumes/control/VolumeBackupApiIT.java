@@ -1,5 +1,7 @@
 package org.bowline.volumes.control;
 
+import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -66,16 +68,49 @@ class VolumeBackupApiIT extends VolumeScenario {
     }
 
     @Test
-    void aBackupIgnoresAnEarlierCaptureThatIsListedAfterItsOwn() throws IOException {
-        Snapshot.Contents earlier = snapshot("earlier").contents();
-        Files.writeString(rows(original), "acknowledged before the backup");
+    void aCaptureThatAnotherHasOvertakenIsRepeatedBeforeItIsListed() throws IOException {
+        BackupSelection backup = new BackupSelection(a.reader, a.jobs, a.catalog);
+        AtomicInteger checks = new AtomicInteger();
+        Watcher delayingTheCommit = () -> {
+            if (checks.incrementAndGet() == 2) { // the first one precedes the capture
+                Files.writeString(rows(original), "acknowledged before the backup");
+                backup.takeAvailableSnapshots(a.snapshotter);
+            }
+        };
+
+        a.snapshotter.take(List.of(original), "delayed", Trigger.SCHEDULED, delayingTheCommit);
+
+        List<Snapshot> listed = a.catalog.index().all();
+        assertThat(listed).hasSize(2).isSortedAccordingTo(Comparator.comparing(Snapshot::time).reversed());
+        assertThat(backup.snapshots()).extracting(Snapshot::root).containsExactly(listed.get(1).root());
+    }
+
+    @Test
+    void theLatestCaptureIsNotRepeatedBecauseAnEarlierOneWasListedInTheMeantime() throws IOException {
+        Snapshot first = snapshot("first");
+        AtomicInteger checks = new AtomicInteger();
+        Watcher listingAnother = () -> {
+            if (checks.incrementAndGet() == 2) {
+                a.snapshotter.record(Map.of(original, first.contents()), "earlier", Trigger.SCHEDULED);
+                Files.writeString(rows(original), "written after the capture");
+            }
+        };
+
+        a.snapshotter.take(List.of(original), "latest", Trigger.SCHEDULED, listingAnother);
+
+        assertThat(a.catalog.index().named(original, "latest").map(Snapshot::root)).contains(first.root());
+    }
+
+    @Test
+    void aBackupFailsRatherThanUseASnapshotFromBeforeItsOwn() throws IOException {
+        snapshot("earlier");
         BackupSelection backup = new BackupSelection(a.reader, a.jobs, a.catalog);
         backup.takeAvailableSnapshots(a.snapshotter);
         Snapshot own = a.catalog.index().newest(original).orElseThrow();
 
-        a.snapshotter.record(Map.of(original, earlier.at(Instant.now())), "delayed", Trigger.SCHEDULED);
+        a.catalog.edit(edit -> edit.remove(own));
 
-        assertThat(backup.snapshots()).extracting(Snapshot::root).containsExactly(own.root());
+        assertRefused(SnapshotRefusals.BUSY, backup::snapshots);
     }
 
     @Test
