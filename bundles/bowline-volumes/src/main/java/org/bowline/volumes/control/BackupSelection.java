@@ -230,7 +230,8 @@ public final class BackupSelection {
                 .filter(newest -> newest.number() >= required)
                 .orElseThrow(() -> new RefusedException(
                         SnapshotRefusals.BUSY,
-                        "The snapshot of " + volume.claim() + " was deleted during the backup. Start the backup again"));
+                        "The snapshot of " + volume.claim()
+                                + " was deleted during the backup. Start the backup again"));
     }
 
     /** Even a cancelled job counts, because it would continue in the restored site. */

@@ -55,6 +55,18 @@ final class BindingRules {
         return refersToClaim && PersistentVolumes.request(claim) == record.capacity() ? Need.NOTHING : Need.BIND;
     }
 
+    /** Returns whether a claim uses the record's current volume, or is being bound to it. */
+    static boolean isRequested(ClaimRecord record, ClusterState objects) {
+        Source volume = record.source();
+        PersistentVolumeClaim claim =
+                objects.claims().get(volume.namespace(), volume.claimName()).orElse(null);
+        if (claim == null) {
+            return false;
+        }
+        Need need = need(claim, record, objects);
+        return need == Need.BIND || need == Need.NOTHING || volume.volume().equals(PersistentVolumes.volumeName(claim));
+    }
+
     /** A claim that asks for a clone or for selected volumes stays pending rather than start empty. */
     private static boolean wantsLocalVolume(PersistentVolumeClaim claim, ClusterState objects) {
         PersistentVolumeClaimSpec request = claim.getSpec();

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.bowline.api.group.Commit;
 import org.bowline.api.identity.HostId;
@@ -27,6 +28,7 @@ import org.bowline.volumes.state.ClaimRecords;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.StoredVolume;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -50,6 +52,7 @@ public final class ClaimBinder {
     private final VolumeHosts hosts;
     private final Jobs jobs;
     private final ClusterReader reader;
+    private final SnapshotCatalog catalog;
 
     @Activate
     public ClaimBinder(
@@ -57,12 +60,14 @@ public final class ClaimBinder {
             @Reference ClaimRecords records,
             @Reference VolumeHosts hosts,
             @Reference Jobs jobs,
-            @Reference ClusterReader reader) {
+            @Reference ClusterReader reader,
+            @Reference SnapshotCatalog catalog) {
         this.kubernetes = kubernetes;
         this.records = records;
         this.hosts = hosts;
         this.jobs = jobs;
         this.reader = reader;
+        this.catalog = catalog;
     }
 
     /** A claim, its record and its PersistentVolumes, as read from the API server. */
@@ -107,6 +112,7 @@ public final class ClaimBinder {
         } else if (binding.need() == Need.BIND && record != null) {
             // Commit even if nothing changes, which proves that this node's record is not out of date.
             records.replace(record, record.withCapacity(PersistentVolumes.request(claim)));
+            catalog.demoteLastSnapshots(Set.of(record.source()));
             write(
                     new Origin(record.source(), record.generation()),
                     binding.objects().volumes().get(record.current().id()).orElse(null),

@@ -263,10 +263,10 @@ public final class JobSteps implements StepAction<Job> {
         boolean keep = jobs.precedesTakeover(run.state());
         catalog.edit(edit -> {
             for (Snapshot snapshot : catalog.index().find(one -> obsolete.contains(one.name()))) {
-                if (!keep) {
+                if (keep) {
+                    edit.demote(snapshot);
+                } else {
                     edit.remove(snapshot);
-                } else if (snapshot.trigger() == Trigger.RELEASED) {
-                    edit.setTrigger(snapshot, Trigger.SCHEDULED);
                 }
             }
         });

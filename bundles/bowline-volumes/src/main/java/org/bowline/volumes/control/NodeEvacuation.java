@@ -1,6 +1,7 @@
 package org.bowline.volumes.control;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -15,10 +16,13 @@ import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves the volumes and snapshots off a node before it is removed from the cluster, and describes what happens to those
@@ -26,17 +30,24 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component
 public final class NodeEvacuation implements ClusterStorage {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeEvacuation.class);
     private static final String LEAVE_BEHIND = "To leave volumes behind, exclude their namespace from snapshots";
 
     private final ClusterReader reader;
     private final Jobs jobs;
     private final Replacements replacements;
+    private final SnapshotCatalog catalog;
 
     @Activate
-    public NodeEvacuation(@Reference ClusterReader reader, @Reference Jobs jobs, @Reference Replacements replacements) {
+    public NodeEvacuation(
+            @Reference ClusterReader reader,
+            @Reference Jobs jobs,
+            @Reference Replacements replacements,
+            @Reference SnapshotCatalog catalog) {
         this.reader = reader;
         this.jobs = jobs;
         this.replacements = replacements;
+        this.catalog = catalog;
     }
 
     @Override
@@ -92,7 +103,16 @@ public final class NodeEvacuation implements ClusterStorage {
                 .filter(job -> job.phase() == Job.Phase.FINALISING && !jobs.precedesTakeover(job))
                 .flatMap(job -> job.oldVolumes().stream())
                 .toList();
-        new RecoveryFence(objects, reader.records(), switching).apply();
+        Set<Source> claimed = new RecoveryFence(objects, reader.records(), switching).apply();
+        try {
+            catalog.demoteLastSnapshots(claimed);
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) { // the API server must start without a quorum
+            LOG.warn(
+                    "Cannot record that etcd has brought back deleted claims; the controller will retry: {}",
+                    SnapshotRefusals.detail(e));
+        }
     }
 
     /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */

@@ -47,7 +47,9 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
     private static final String SLICE_TARGET_UIDS = "2.2.4.4";
     private static final String ENDPOINTS_TARGET_UIDS = "2.2.1.2.4";
 
-    void apply() throws IOException {
+    /** Returns the other volumes that a claim uses in the recovered etcd. */
+    Set<Source> apply() throws IOException {
+        Set<Source> claimed = new HashSet<>();
         Map<String, Set<String>> blocked = new TreeMap<>(); // the claims' names by namespace
         for (String key : objects.keys("/registry/persistentvolumes/")) {
             Protobuf volume = read(key);
@@ -57,18 +59,23 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
                     .addToAnnotations(volume.map(ANNOTATIONS))
                     .endMetadata()
                     .build());
-            if (origin.isPresent() && isReplaced(origin.get())) {
-                Source source = origin.get().source();
-                if (blockClaim(source, volume.string(VOLUME_CLAIM_UID))) {
-                    blocked.computeIfAbsent(source.namespace(), namespace -> new HashSet<>())
-                            .add(source.claimName());
-                }
+            if (origin.isEmpty() || !isClaimed(origin.get().source(), volume.string(VOLUME_CLAIM_UID))) {
+                continue;
+            }
+            Source source = origin.get().source();
+            if (isReplaced(origin.get())) {
+                blockClaim(source);
+                blocked.computeIfAbsent(source.namespace(), namespace -> new HashSet<>())
+                        .add(source.claimName());
+            } else {
+                claimed.add(source);
             }
         }
         for (Map.Entry<String, Set<String>> namespace : blocked.entrySet()) {
             Set<String> remainingPods = deletePods(namespace.getKey(), namespace.getValue());
             deleteEndpoints(namespace.getKey(), remainingPods);
         }
+        return claimed;
     }
 
     /**
@@ -83,15 +90,16 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
                         && !record.current().id().equals(origin.source().volume()));
     }
 
-    /** Returns false if no claim uses the volume. */
-    private boolean blockClaim(Source volume, String reservedFor) throws IOException {
-        String key = "/registry/persistentvolumeclaims/" + volume.claim();
-        Protobuf claim = read(key);
+    private boolean isClaimed(Source volume, String reservedFor) throws IOException {
+        Protobuf claim = read(claimKey(volume));
         String named = claim.string(CLAIM_VOLUME_NAME);
         boolean aboutToBind = named.isEmpty() && claim.strings(UID).contains(reservedFor);
-        if (!named.equals(volume.volume()) && !aboutToBind) {
-            return false;
-        }
+        return named.equals(volume.volume()) || aboutToBind;
+    }
+
+    private void blockClaim(Source volume) throws IOException {
+        String key = claimKey(volume);
+        Protobuf claim = read(key);
         if (claim.messages(DELETION_TIME).isEmpty()) {
             objects.put(key, blocked(claim).encode());
         }
@@ -99,7 +107,10 @@ record RecoveryFence(StoredObjects objects, ClaimRecords records, List<Source> s
                 "Blocked the claim {}, which the recovered etcd binds to the replaced volume {}",
                 volume.claim(),
                 volume.volume());
-        return true;
+    }
+
+    private static String claimKey(Source volume) {
+        return "/registry/persistentvolumeclaims/" + volume.claim();
     }
 
     private static Protobuf blocked(Protobuf claim) throws IOException {

@@ -203,7 +203,7 @@ public final class SnapshotController {
             Set<String> busy = jobs.busyClaims();
             for (Snapshot snapshot : outdated) {
                 if (!edit.isFull() && !busy.contains(snapshot.source().claim())) {
-                    edit.setTrigger(snapshot, Trigger.SCHEDULED);
+                    edit.demote(snapshot);
                 }
             }
         });

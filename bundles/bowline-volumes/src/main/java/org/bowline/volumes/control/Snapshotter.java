@@ -1,7 +1,5 @@
 package org.bowline.volumes.control;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.bowline.volumes.state.SnapshotIndex;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
@@ -21,6 +21,7 @@ import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -34,6 +35,17 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = Snapshotter.class)
 public final class Snapshotter {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
+
+    private interface TriggerChoice {
+        /** Returns the trigger with which an edit lists a volume's snapshot. */
+        Trigger decide(ClusterVolumes cluster, Source volume, SnapshotCatalog.Edit edit);
+    }
+
+    private record Label(String name, Trigger trigger, TriggerChoice listedAs) {
+        Label(String name, Trigger trigger) {
+            this(name, trigger, (cluster, volume, edit) -> trigger);
+        }
+    }
 
     private final KubernetesAccess kubernetes;
     private final ClusterReader reader;
@@ -57,24 +69,32 @@ public final class Snapshotter {
      * others, and neither does a volume that awaits its restore from a site backup.
      */
     void take(List<Source> volumes, String name, Trigger trigger, Watcher watcher) throws IOException {
-        takeForJob(UUID.randomUUID().toString(), volumes, name, trigger, watcher);
+        Label label = trigger == Trigger.RELEASED
+                ? new Label(name, trigger, new ReleaseCheck(reader, volumes)::decide)
+                : new Label(name, trigger);
+        takeOnHosts(UUID.randomUUID().toString(), volumes, label, watcher);
     }
 
     /**
      * Like {@link #take}, but a repeated call continues the job's tasks on the hosts. The name cannot identify them,
      * because an unrecorded volume's snapshot gets that of its deleted predecessor, and would then also get its data.
+     * The job must keep released volumes from being used again.
      */
     void takeForJob(String jobId, List<Source> volumes, String name, Trigger trigger, Watcher watcher)
             throws IOException {
+        takeOnHosts(jobId, volumes, new Label(name, trigger), watcher);
+    }
+
+    private void takeOnHosts(String jobId, List<Source> volumes, Label label, Watcher watcher) throws IOException {
         List<Source> waiting = awaitingBackup(volumes);
         Map<HostId, List<Source>> byHost = volumes.stream()
                 .filter(volume -> !waiting.contains(volume))
-                .filter(volume -> catalog.index().named(volume, name).isEmpty())
+                .filter(volume -> catalog.index().named(volume, label.name()).isEmpty())
                 .collect(Collectors.groupingBy(Source::host));
         IOException failure = null;
         for (List<Source> onHost : byHost.values()) {
             try {
-                takeOnHost(jobId, onHost, name, trigger, watcher);
+                takeOnHost(jobId, onHost, label, watcher);
             } catch (IOException e) {
                 failure = e;
             }
@@ -103,8 +123,7 @@ public final class Snapshotter {
         return reader.hasCluster() ? reader.cached() : reader.withoutCluster();
     }
 
-    private void takeOnHost(String jobId, List<Source> volumes, String name, Trigger trigger, Watcher watcher)
-            throws IOException {
+    private void takeOnHost(String jobId, List<Source> volumes, Label label, Watcher watcher) throws IOException {
         ClusterVolumes cluster = read();
         HostId host = volumes.get(0).host();
         if (!cluster.copies().isReachable(host)) {
@@ -114,6 +133,7 @@ public final class Snapshotter {
                     : new IOException(reason + ", or is not running the volumes module");
         }
         List<String> names = volumes.stream().map(Source::volume).toList();
+        Trigger trigger = label.trigger();
         // The pods of a released volume's claim already use another volume.
         List<NodeTasks.ContainerHook> hooks = !reader.hasCluster()
                         || trigger == Trigger.RELEASED
@@ -125,22 +145,16 @@ public final class Snapshotter {
                 names,
                 hooks,
                 trigger == Trigger.PRECOPY ? Duration.ZERO : cluster.policy().maxPause());
-        AtomicBoolean overtaken = new AtomicBoolean();
+        boolean listed;
         do {
             // Another capture that is listed from now on may be the later one. The host then repeats this one.
             List<Long> newest = newestNumbers(volumes);
-            Map<Source, Snapshot.Contents> taken =
-                    validate(volumes, tasks.take(host, jobId + "/" + name + names, request, watcher));
+            Map<String, Snapshot.Contents> reply =
+                    tasks.take(host, jobId + "/" + label.name() + names, request, watcher);
             watcher.check();
             refuseIfAny(awaitingBackup(volumes)); // the import may have finished in the meantime
-            ClusterVolumes current = read();
-            catalog.edit(edit -> {
-                overtaken.set(!newestNumbers(volumes).equals(newest));
-                if (!overtaken.get()) {
-                    add(edit, current, taken, name, trigger);
-                }
-            });
-        } while (overtaken.get());
+            listed = listIf(() -> newestNumbers(volumes).equals(newest), contentsOf(volumes, reply), label);
+        } while (!listed);
     }
 
     /** Returns the number of each volume's newest snapshot, or 0. */
@@ -151,14 +165,15 @@ public final class Snapshotter {
                 .toList();
     }
 
-    private Map<Source, Snapshot.Contents> validate(List<Source> volumes, Map<String, Snapshot.Contents> taken)
+    private Map<Source, Snapshot.Contents> contentsOf(List<Source> volumes, Map<String, Snapshot.Contents> reply)
             throws IOException {
+        ClusterVolumes cluster = read();
         Map<Source, Snapshot.Contents> checked = new HashMap<>();
         for (Source volume : volumes) {
             Origin origin = catalog.origins().of(volume.volume()).orElse(null);
             checked.put(
                     volume,
-                    validate(read(), volume, taken.get(volume.volume()), Instant.now())
+                    validate(cluster, volume, reply.get(volume.volume()), Instant.now())
                             .withOrigin(origin));
         }
         return checked;
@@ -187,24 +202,36 @@ public final class Snapshotter {
 
     /** Adds snapshots to the catalog unless they are listed, and assigns their copies. */
     void record(Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) throws IOException {
-        ClusterVolumes cluster = read();
-        catalog.edit(edit -> add(edit, cluster, snapshots, name, trigger));
+        listIf(() -> true, snapshots, new Label(name, trigger));
     }
 
-    private void add(SnapshotCatalog.Edit edit, ClusterVolumes cluster, Map<Source, Snapshot.Contents> snapshots, String name, Trigger trigger) {
+    /** Like {@link #record}, but only if the catalog meets the condition at the commit. Returns whether it did. */
+    private boolean listIf(BooleanSupplier condition, Map<Source, Snapshot.Contents> snapshots, Label label)
+            throws IOException {
+        ClusterVolumes cluster = read();
+        AtomicBoolean met = new AtomicBoolean();
+        catalog.edit(edit -> {
+            met.set(condition.getAsBoolean());
+            snapshots.forEach((volume, contents) -> {
+                if (met.get() && catalog.index().named(volume, label.name()).isEmpty()) {
+                    Trigger trigger = label.listedAs().decide(cluster, volume, edit);
+                    edit.add(label.name(), trigger, volume, contents, holders(cluster, volume, trigger));
+                }
+            });
+        });
+        return met.get();
+    }
+
+    private static List<HostId> holders(ClusterVolumes cluster, Source volume, Trigger trigger) {
         // A host must not fill other disks with volumes that it has invented.
         int copies = trigger == Trigger.RECOVERED || trigger == Trigger.PRECOPY
                 ? 0
                 : cluster.policy().copies();
-        snapshots.forEach((volume, contents) -> {
-            if (catalog.index().named(volume, name).isEmpty()) {
-                List<HostId> holders = new ArrayList<>(
-                        cluster.nodes().isEmpty()
-                                ? cluster.earlierHolders(volume, copies)
-                                : cluster.copyTargets(volume, copies));
-                holders.add(volume.host());
-                edit.add(name, trigger, volume, contents, holders);
-            }
-        });
+        List<HostId> holders = new ArrayList<>(
+                cluster.nodes().isEmpty()
+                        ? cluster.earlierHolders(volume, copies)
+                        : cluster.copyTargets(volume, copies));
+        holders.add(volume.host());
+        return holders;
     }
 }

@@ -1,12 +1,12 @@
 package org.bowline.volumes.node;
 
-import java.util.Collections;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -108,7 +108,10 @@ public final class NodeTasks implements ProtocolHandler {
             @Nullable Map<String, Snapshot.Contents> result,
             @Nullable String failure) {}
 
-    private record Task(Future<Map<String, Snapshot.Contents>> result, @Nullable Take take, long polledAt) {
+    private record Task(
+            Future<Map<String, Snapshot.Contents>> result,
+            @Nullable Take take,
+            long polledAt) {
         boolean hasCapturedAnyOf(List<String> volumes) {
             return take != null && result.isDone() && !Collections.disjoint(take.volumes(), volumes);
         }

@@ -96,6 +96,11 @@ public final class ClaimRecords {
         return new Commit(changes, preconditions, Actor.SYSTEM);
     }
 
+    /** Returns a precondition that fails once the claim's record is committed again, as it is for each binding. */
+    public Precondition unchanged(String claim) {
+        return slice.get(claim).map(entry -> slice.unchanged(claim, entry)).orElseGet(() -> slice.absent(claim));
+    }
+
     private Precondition unchanged(String claim, @Nullable ClaimRecord expected) throws RefusedException {
         Optional<Entry<ClaimRecord>> entry = slice.get(claim);
         if (!entry.map(Entry::value).equals(Optional.ofNullable(expected))) {

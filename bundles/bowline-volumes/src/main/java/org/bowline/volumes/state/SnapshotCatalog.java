@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -173,6 +174,18 @@ public final class SnapshotCatalog {
         edit(edit -> snapshots.get(Long.toString(number)).ifPresent(entry -> edit.addHolder(entry.value(), host)));
     }
 
+    /**
+     * Call this before pods can use volumes again. The controller does it too, but misses a use that begins and ends
+     * while it is stalled. Commits only if one of the volumes has a last snapshot.
+     */
+    public void demoteLastSnapshots(Set<Snapshot.Source> volumes) throws IOException {
+        Predicate<Snapshot> outdated =
+                one -> one.trigger() == Snapshot.Trigger.RELEASED && volumes.contains(one.source());
+        do {
+            edit(edit -> index().find(outdated).stream().limit(Edit.MAX_CHANGES).forEach(edit::demote));
+        } while (!index().find(outdated).isEmpty());
+    }
+
     /** Commits changes atomically. If another change commits first, the function is called again. */
     public void edit(Consumer<Edit> function) throws IOException {
         while (true) {
@@ -183,18 +196,17 @@ public final class SnapshotCatalog {
                 return;
             }
             edit.changes.add(heads.put(HEAD, edit.history.with(group.view().id(), edit.serial + 1)));
-            Precondition unchanged =
-                    before.map(head -> heads.unchanged(HEAD, head)).orElseGet(() -> heads.absent(HEAD));
-            if (tryCommit(edit.changes, unchanged)) {
+            edit.require(before.map(head -> heads.unchanged(HEAD, head)).orElseGet(() -> heads.absent(HEAD)));
+            if (tryCommit(edit)) {
                 return;
             }
         }
     }
 
-    /** Returns false if the precondition does not hold. */
-    private boolean tryCommit(List<Change> changes, Precondition precondition) throws IOException {
+    /** Returns false if a precondition does not hold. */
+    private boolean tryCommit(Edit edit) throws IOException {
         try {
-            group.commit(new Commit(changes, List.of(precondition), Actor.SYSTEM));
+            group.commit(new Commit(edit.changes, edit.preconditions, Actor.SYSTEM));
             return true;
         } catch (RefusedException e) {
             if (e.refusal() != Refusal.STALE_REVISION) {
@@ -209,6 +221,7 @@ public final class SnapshotCatalog {
         private static final int MAX_CHANGES = 300; // well within the size limit of a log entry
 
         private final List<Change> changes = new ArrayList<>();
+        private final List<Precondition> preconditions = new ArrayList<>();
         private final Copies copies = copies();
         private History history;
         private long serial;
@@ -216,6 +229,11 @@ public final class SnapshotCatalog {
         private Edit(History history) {
             this.history = history;
             serial = history.serial();
+        }
+
+        /** Has the function called again unless the precondition still holds at the commit. */
+        public void require(Precondition precondition) {
+            preconditions.add(precondition);
         }
 
         /** Returns whether further changes should wait for the next commit. */
@@ -262,10 +280,19 @@ public final class SnapshotCatalog {
             }
         }
 
-        public void setTrigger(Snapshot old, Snapshot.Trigger trigger) {
-            Snapshot next = new Snapshot(
-                    old.number(), old.name(), trigger, old.source(), old.contents(), old.holders(), old.copied());
-            changes.add(snapshots.put(Long.toString(old.number()), next));
+        /** Makes a last snapshot an ordinary one, because its volume changes again. Has no effect on others. */
+        public void demote(Snapshot old) {
+            if (old.trigger() == Snapshot.Trigger.RELEASED) {
+                Snapshot next = new Snapshot(
+                        old.number(),
+                        old.name(),
+                        Snapshot.Trigger.SCHEDULED,
+                        old.source(),
+                        old.contents(),
+                        old.holders(),
+                        old.copied());
+                changes.add(snapshots.put(Long.toString(old.number()), next));
+            }
         }
 
         /** Deletes a snapshot from all hosts. */

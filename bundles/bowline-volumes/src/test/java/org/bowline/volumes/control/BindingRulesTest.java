@@ -138,4 +138,19 @@ class BindingRulesTest {
         assertThat(ForeignVolumes.toReuse(volumes, null)).contains(volumes.get(1));
         assertThat(ForeignVolumes.toReuse(volumes, "uid")).isEmpty();
     }
+
+    @Test
+    void aVolumeIsRequestedFromTheCreationOfASuitableClaimUntilItIsGone() {
+        ClusterState inUse = bound(CURRENT, 2);
+        PersistentVolumeClaim terminating = claim(spec -> spec.setVolumeName(CURRENT.volume()));
+        terminating.getMetadata().setDeletionTimestamp(NOW.toString());
+
+        assertThat(List.of(ClusterState.of(claim(spec -> {})), inUse, ClusterState.of(terminating)))
+                .allMatch(state -> BindingRules.isRequested(RECORD, state));
+        assertThat(List.of(
+                        ClusterState.of(),
+                        bound(OLD, 1),
+                        ClusterState.of(claim(spec -> spec.setStorageClassName("other")))))
+                .noneMatch(state -> BindingRules.isRequested(RECORD, state));
+    }
 }

@@ -117,7 +117,13 @@ class ControllerTimersApiIT extends VolumeScenario {
 
     @Test
     void aLastSnapshotIsOutdatedByRenewedUseEvenIfNoOtherCanBeTaken() throws IOException {
-        a.snapshotter.take(List.of(original), "last", Snapshot.Trigger.RELEASED, () -> {});
+        Snapshot like = snapshot("earlier");
+        a.catalog.edit(edit -> edit.add(
+                "last",
+                Snapshot.Trigger.RELEASED,
+                original,
+                like.contents(),
+                like.holders().keySet()));
         Snapshot last = a.catalog.index().newest(original).orElseThrow();
         powerOff(b);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what happens to volumes when their host leaves the cluster. */
 class DepartureApiIT extends VolumeScenario {
     private NodeEvacuation evacuation() {
-        return new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        return new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
     }
 
     @Test

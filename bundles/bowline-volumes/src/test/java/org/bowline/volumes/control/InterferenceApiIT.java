@@ -281,7 +281,7 @@ class InterferenceApiIT extends VolumeScenario {
         a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
         await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
         site.set("excluded", namespace);
-        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
         evacuation.evacuate(b.id);
 
         start(Job.Type.MOVE, "c");

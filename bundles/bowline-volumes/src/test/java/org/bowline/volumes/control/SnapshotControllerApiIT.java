@@ -198,7 +198,7 @@ class SnapshotControllerApiIT extends VolumeScenario {
     void aNodeIsRemovedOnlyAfterItsVolumesAndSnapshotsHaveMoved() throws Exception {
         site.set("copies", "0");
         a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
-        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
         evacuation.evacuate(c.id);
         site.setLeaving(Set.of(b.id));
 
@@ -215,7 +215,7 @@ class SnapshotControllerApiIT extends VolumeScenario {
 
     @Test
     void aVolumeThatCannotMoveBlocksTheRemovalUnlessItIsExcluded() throws Exception {
-        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
         site.setLeaving(Set.of(a.id, b.id, c.id));
         assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("Cannot move");
 

@@ -1,7 +1,5 @@
 package org.bowline.volumes.control;
 
-import java.util.Comparator;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -14,8 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.base.json.Json;
@@ -81,8 +81,12 @@ class VolumeBackupApiIT extends VolumeScenario {
         a.snapshotter.take(List.of(original), "delayed", Trigger.SCHEDULED, delayingTheCommit);
 
         List<Snapshot> listed = a.catalog.index().all();
-        assertThat(listed).hasSize(2).isSortedAccordingTo(Comparator.comparing(Snapshot::time).reversed());
-        assertThat(backup.snapshots()).extracting(Snapshot::root).containsExactly(listed.get(1).root());
+        assertThat(listed)
+                .hasSize(2)
+                .isSortedAccordingTo(Comparator.comparing(Snapshot::time).reversed());
+        assertThat(backup.snapshots())
+                .extracting(Snapshot::root)
+                .containsExactly(listed.get(1).root());
     }
 
     @Test
@@ -98,7 +102,8 @@ class VolumeBackupApiIT extends VolumeScenario {
 
         a.snapshotter.take(List.of(original), "latest", Trigger.SCHEDULED, listingAnother);
 
-        assertThat(a.catalog.index().named(original, "latest").map(Snapshot::root)).contains(first.root());
+        assertThat(a.catalog.index().named(original, "latest").map(Snapshot::root))
+                .contains(first.root());
     }
 
     @Test

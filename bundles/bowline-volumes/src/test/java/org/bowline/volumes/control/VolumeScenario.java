@@ -114,7 +114,7 @@ abstract class VolumeScenario {
             resources.push(new InventoryCollector(agent.group, agent.presence, hosts, inventories)::close);
             eraser = new VolumeEraser(kubernetes, agent.group, records, inventories, jobs, hosts, catalog, audit);
             reader = new ClusterReader(kubernetes, agent.group, site.settings, catalog, records, inventories);
-            binder = new ClaimBinder(kubernetes, records, hosts, jobs, reader);
+            binder = new ClaimBinder(kubernetes, records, hosts, jobs, reader, catalog);
             snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
             replacements = new Replacements(kubernetes, reader, jobs, tasks);
             steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);

@@ -129,7 +129,7 @@ class VolumeUserApiIT extends VolumeScenario {
 
     @Test
     void anEtcdRestoreToAnotherVersionNeedsItsOwnPhrase() throws IOException {
-        NodeEvacuation storage = new NodeEvacuation(a.reader, a.jobs, a.replacements);
+        NodeEvacuation storage = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
         assertThat(storage.planRestore(Instant.EPOCH).phrase()).isEmpty();
 
         deploy(SECOND);
@@ -143,7 +143,7 @@ class VolumeUserApiIT extends VolumeScenario {
     @Test
     void anEtcdRestoreDuringAnUpgradeNeedsThePhrase() {
         operations = List.of("Upgrade shop to 2.0.0");
-        Plan plan = new NodeEvacuation(a.reader, a.jobs, a.replacements).planRestore(Instant.now());
+        Plan plan = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog).planRestore(Instant.now());
 
         assertThat(plan.phrase()).isEqualTo("with-other-versions");
         assertThat(plan.warnings()).singleElement().asString().contains("Upgrade shop to 2.0.0");
