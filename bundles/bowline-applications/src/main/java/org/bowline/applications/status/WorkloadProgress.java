@@ -19,12 +19,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The counts in the status of a Deployment, StatefulSet or DaemonSet.
  *
- * @param observed whether the counts describe the current template
+ * @param observedGeneration the generation that the counts describe; null if there are none yet
  * @param outdated the pods that have yet to be replaced or created
  * @param replacedOnDelete selects the outdated pods that Kubernetes does not replace automatically
  */
 record WorkloadProgress(
-        long generation, boolean observed, int desired, int outdated, int available, Predicate<Pod> replacedOnDelete) {
+        long generation,
+        @Nullable Long observedGeneration,
+        int desired,
+        int outdated,
+        int available,
+        Predicate<Pod> replacedOnDelete) {
+    /** Returns whether the counts describe the current template. */
+    boolean observed() {
+        return Objects.equals(observedGeneration, generation);
+    }
+
     /** Returns empty if the workload does not exist. */
     static Optional<WorkloadProgress> of(ClusterState cluster, ObjectKey workload) {
         String namespace = workload.namespace();
@@ -42,7 +52,7 @@ record WorkloadProgress(
         int desired = count(deployment.getSpec().getReplicas());
         return new WorkloadProgress(
                 generation(deployment),
-                Objects.equals(status.getObservedGeneration(), generation(deployment)),
+                status.getObservedGeneration(),
                 desired,
                 Math.max(desired, count(status.getReplicas())) - count(status.getUpdatedReplicas()),
                 count(status.getAvailableReplicas()),
@@ -56,7 +66,7 @@ record WorkloadProgress(
         int desired = count(set.getSpec().getReplicas());
         return new WorkloadProgress(
                 generation(set),
-                Objects.equals(status.getObservedGeneration(), generation(set)),
+                status.getObservedGeneration(),
                 desired,
                 desired - partition(set) - count(status.getUpdatedReplicas()),
                 count(status.getAvailableReplicas()),
@@ -70,7 +80,7 @@ record WorkloadProgress(
         int desired = count(status.getDesiredNumberScheduled());
         return new WorkloadProgress(
                 generation(set),
-                Objects.equals(status.getObservedGeneration(), generation(set)),
+                status.getObservedGeneration(),
                 desired,
                 desired - count(status.getUpdatedNumberScheduled()),
                 count(status.getNumberAvailable()),
