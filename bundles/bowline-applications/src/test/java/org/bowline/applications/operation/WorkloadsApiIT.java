@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -12,11 +13,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.bowline.applications.Fixtures;
 import org.bowline.applications.ModuleFixture;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.state.Task;
 import org.bowline.base.operation.StepAttempt;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
@@ -134,5 +141,43 @@ class WorkloadsApiIT extends ModuleFixture {
         for (String message : List.of("hook failed: context deadline exceeded", "invalid port")) {
             assertThat(troubleshooter.explain(task, message)).isEqualTo(message);
         }
+    }
+
+    @Test
+    void eachPodThatIsReplacedExtendsTheTimeoutOfARollout() throws IOException {
+        String declared = """
+                kind: StatefulSet
+                metadata: {name: db, namespace: %s, generation: 1}
+                spec: {replicas: 1, updateStrategy: {type: OnDelete}}
+                status: {observedGeneration: 1, updateRevision: new}
+                """.formatted(shop.namespace());
+        String outdated = """
+                metadata:
+                  name: db-0
+                  namespace: %s
+                  uid: '%d'
+                  resourceVersion: '1'
+                  ownerReferences: [{kind: StatefulSet, name: db, controller: true}]
+                spec: {containers: [{name: db}]}
+                status: {}
+                """;
+        AtomicLong seconds = new AtomicLong();
+        Supplier<ClusterState> withThreePodsInTurn = () -> ClusterState.of(
+                Fixtures.object(StatefulSet.class, declared),
+                Fixtures.object(Pod.class, outdated.formatted(shop.namespace(), seconds.get() % 3)));
+        KubernetesAccess access =
+                TestServices.proxy(KubernetesAccess.class, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "state" -> withThreePodsInTurn.get();
+                    case "nodes" -> List.of();
+                    default -> SERVER.client();
+                });
+        Duration timeout = Duration.ofSeconds(10);
+
+        new RolloutWait(access, Fixtures.revision(declared).rendered(), () -> TimeUnit.SECONDS.toNanos(seconds.get()))
+                .await(timeout, seconds::incrementAndGet);
+
+        assertThat(seconds)
+                .hasValue(
+                        timeout.plus(RolloutWait.MIN_UPTIME.multipliedBy(1 + 3)).toSeconds());
     }
 }
