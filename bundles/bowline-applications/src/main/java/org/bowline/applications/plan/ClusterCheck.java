@@ -3,7 +3,9 @@ package org.bowline.applications.plan;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.List;
-import org.bowline.api.MemoryBudget;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
@@ -11,9 +13,11 @@ import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.values.Redactor;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
@@ -71,28 +75,62 @@ public final class ClusterCheck {
         List<ObjectKey> applied = definitions.report(
                 all.resources().stream().limit(count).map(Resource::key).toList());
         Checked checked = new Checked(all.skip(count), applied);
-        boolean foreign =
-                upgrade && state.application().creatorOf(state.deployed()).isEmpty();
-        dryRun.report(input.values(), checked, foreign);
+        Stream<String> secrets = Revision.secrets(input.values(), checked.rendered());
+        report(plan, dryRun.rejections(), secrets, certainty(plan, state, checked, true));
+        dryRun.reportUnchecked(applied);
         return checked;
     }
 
-    /** Adds to the plan how a rollback changes the definitions among a revision's templates. */
-    void checkDefinitions(PlanBuilder plan, Releases.Stored target) throws IOException {
-        Rendered templates = releases.read(target).rendered();
+    /**
+     * Adds to the plan how a rollback changes the definitions among a revision's templates.
+     *
+     * @param hooks whether the rollback runs the revision's hooks
+     */
+    void checkDefinitions(PlanBuilder plan, ReleaseState state, Releases.Stored target, boolean hooks)
+            throws IOException {
+        Revision revision = releases.read(target);
+        Rendered templates = revision.rendered();
         if (templates.ofKind(ObjectKey.DEFINITION).isEmpty()) {
             return;
         }
-        ServerObjects server = new ServerObjects(kubernetes.api());
-        DefinitionCheck definitions = new DefinitionCheck(server, plan, templates);
+        DefinitionCheck definitions = new DefinitionCheck(new ServerObjects(kubernetes.api()), plan, templates);
         releases.forEachObject(target, object -> {
-            if (definitions.isTemplated(object.key())) {
-                try (MemoryBudget budget = MemoryBudget.open("The definition")) {
-                    definitions.add(object, server.dryRun(object, budget), budget);
-                }
+            if (definitions.isTemplated(object.key()) && (hooks || templates.declares(object.key()))) {
+                definitions.submit(object);
             }
         });
-        definitions.report(List.of());
+        Checked checked = new Checked(templates, definitions.report(List.of()));
+        report(plan, definitions.rejections(), revision.secrets(), certainty(plan, state, checked, hooks));
+    }
+
+    /**
+     * Selects the rejections that will also fail the operation. A revision of Helm 3 leaves fields that only a real
+     * upgrade can remove, which does not apply to the definitions that Bowline applies itself.
+     */
+    private static Predicate<Rejection> certainty(PlanBuilder plan, ReleaseState state, Checked chart, boolean hooks) {
+        boolean foreign = state.deployed() > 0
+                && state.application().creatorOf(state.deployed()).isEmpty();
+        boolean hasHooks =
+                hooks && chart.rendered().resources().stream().anyMatch(one -> one.runsAsHookOf(plan.action()));
+        return rejection -> rejection.isCertain(hasHooks)
+                && (!foreign || chart.definitions().contains(rejection.object()));
+    }
+
+    /** @param secrets those of the next revision */
+    private static void report(
+            PlanBuilder plan, Stream<Rejection> rejections, Stream<String> secrets, Predicate<Rejection> certain) {
+        Redactor redactor =
+                new Redactor(Stream.concat(plan.from().secrets(), secrets).toList());
+        for (Rejection rejection : rejections.toList()) {
+            ObjectKey object = rejection.object();
+            String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
+            String text = DisplayName.sanitise(redactor.apply(finding), DryRun.MAX_MESSAGE);
+            if (certain.test(rejection)) {
+                plan.refuse(ApplicationRefusals.REJECTED, "Kubernetes rejects " + text);
+            } else {
+                plan.warn("Kubernetes may reject " + text);
+            }
+        }
     }
 
     /** Adds to the plan what the next revision needs and the cluster lacks. */

@@ -2,11 +2,13 @@ package org.bowline.applications.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,11 +17,13 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.Action;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.plan.DefinitionChange.Effect;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +36,20 @@ final class DefinitionCheck {
     /**
      * @param kind the defined kind, as {@code Kind.group}
      * @param obstacle why the cluster keeps its definition, as a clause; null if it does not
+     * @param rejection null unless the definition will be applied although Kubernetes rejects it
      */
     private record Finding(
-            String kind, DefinitionChange change, @Nullable String obstacle) {}
+            String kind,
+            DefinitionChange change,
+            @Nullable String obstacle,
+            @Nullable Rejection rejection) {}
 
     private final ServerObjects server;
     private final PlanBuilder plan;
     private final Rendered templates;
     private final Set<ObjectKey> templated;
     private final Map<ObjectKey, Finding> findings = new LinkedHashMap<>();
+    private final Set<ObjectKey> withInvalidCopy = new HashSet<>(); // only the first copy can be applied
 
     /** @param templates the chart without its {@code crds} directories. Helm applies these definitions in any case */
     DefinitionCheck(ServerObjects server, PlanBuilder plan, Rendered templates) {
@@ -58,45 +67,93 @@ final class DefinitionCheck {
         return templated.contains(definition);
     }
 
-    /** Returns whether the definition is ignored, because an earlier subchart's {@code crds} directory has it too. */
-    boolean isDuplicate(ObjectKey definition) {
-        return findings.containsKey(definition) && !templated.contains(definition);
+    /**
+     * Submits a definition as a dry run, and compares it with the cluster's. A template overrides the copies in
+     * {@code crds} directories, which precede it; otherwise, the first copy counts. Blocks on the API server.
+     */
+    void submit(ChartObject definition) throws IOException {
+        ObjectKey key = definition.key();
+        boolean first = !findings.containsKey(key);
+        if (!first && !templated.contains(key)) {
+            return;
+        }
+        try (MemoryBudget budget = MemoryBudget.open("The definition")) {
+            Reply dryRun = server.dryRun(definition, budget);
+            Rejection rejection =
+                    dryRun.succeeded() ? null : new Rejection(key, dryRun.status(), dryRun.message(), false, false);
+            if (rejection != null && !rejection.isInvalid()) { // without the comparison, it must not be applied
+                throw new IOException("Cannot check the definition " + key.name() + ": " + dryRun.message());
+            }
+            if (first && rejection != null) {
+                withInvalidCopy.add(key);
+            }
+            Reply current = server.get(definition.apiVersion(), key, budget);
+            if (!current.succeeded() && !current.isNotFound()) {
+                throw new IOException("Cannot read the definition " + key.name() + ": " + current.message());
+            }
+            if (first && current.succeeded() && mustBeAdopted(key)) {
+                checkOwner(key.name(), current.body());
+            }
+            findings.put(key, compare(key, current, rejection == null ? dryRun.body() : definition.tree(), rejection));
+        }
     }
 
-    /**
-     * Compares a definition with the cluster's. Blocks on the API server.
-     *
-     * @param dryRun the result of submitting the definition
-     * @return false if the cluster keeps its own definition
-     */
-    boolean add(ChartObject definition, Reply dryRun, MemoryBudget budget) throws IOException {
-        JsonNode next = dryRun.succeeded() ? dryRun.body() : definition.tree();
-        String kind = next.at("/spec/names/kind").asText();
-        String qualified = kind + "." + next.at("/spec/group").asText();
-        Reply current = server.get(definition.apiVersion(), definition.key(), budget);
+    private Finding compare(ObjectKey key, Reply current, JsonNode next, @Nullable Rejection rejection) {
+        String kind = next.at("/spec/names/kind").asText() + "."
+                + next.at("/spec/group").asText();
         if (current.isNotFound()) {
-            findings.put(definition.key(), new Finding(qualified, DefinitionChange.NEW, null));
-            return true;
-        }
-        if (!current.succeeded()) {
-            throw new IOException(
-                    "Cannot read the definition " + definition.key().name() + ": " + current.message());
+            return new Finding(kind, DefinitionChange.NEW, null, rejection);
         }
         DefinitionChange change = DefinitionChange.between(current.body(), next);
-        String obstacle = dryRun.succeeded()
+        if (templated.contains(key)) {
+            return new Finding(kind, change, null, rejection);
+        }
+        String obstacle = rejection == null
                 ? obstacle(current.body(), change)
-                : "Kubernetes rejects the chart's: " + DisplayName.sanitise(dryRun.message(), DryRun.MAX_MESSAGE);
-        boolean applied = obstacle == null || templated.contains(definition.key());
-        findings.put(definition.key(), new Finding(qualified, change, applied ? null : obstacle));
-        return applied;
+                : "Kubernetes rejects the chart's: " + DisplayName.sanitise(rejection.message(), DryRun.MAX_MESSAGE);
+        return new Finding(kind, change, obstacle, null);
+    }
+
+    /** Helm checks the owner of each object that is new among the templates, but not while it renders an upgrade. */
+    private boolean mustBeAdopted(ObjectKey key) {
+        return plan.action() != Action.ROLLBACK
+                && templates.declares(key)
+                && !plan.from().rendered().declares(key);
+    }
+
+    /** Bowline never adopts a definition, because other applications may have objects of its kind. */
+    private void checkOwner(String name, JsonNode current) {
+        Ownership actual = Ownership.read(current);
+        Ownership expected = Ownership.of(plan.release());
+        if (actual.equals(expected)) {
+            return;
+        }
+        String reason = actual.conflictsWith(plan.release())
+                ? belongsTo(actual) + ". Turn it off in the chart's values"
+                : "it exists and does not belong to this release. To hand it over, give it " + expected.describe()
+                        + ". An uninstallation then deletes it with all its objects";
+        plan.refuse(
+                ApplicationRefusals.REJECTED,
+                "The definition " + name + " is among the chart's templates, but " + reason);
+    }
+
+    private static String belongsTo(Ownership owner) {
+        return DisplayName.sanitise(
+                "it belongs to the release " + owner.release() + " in " + owner.namespace(), DryRun.MAX_MESSAGE);
+    }
+
+    /** Returns the first definitions that will be applied although Kubernetes rejects them. */
+    Stream<Rejection> rejections() {
+        return findings.values().stream()
+                .map(Finding::rejection)
+                .filter(Objects::nonNull)
+                .limit(DryRun.MAX_FINDINGS);
     }
 
     private @Nullable String obstacle(JsonNode current, DefinitionChange change) {
-        String owner = current.at("/metadata/annotations")
-                .path("meta.helm.sh/release-name")
-                .asText();
-        if (!owner.isEmpty() && !owner.equals(plan.release().name())) {
-            return "it belongs to the release " + owner;
+        Ownership owner = Ownership.read(current);
+        if (owner.conflictsWith(plan.release())) {
+            return belongsTo(owner);
         }
         // Existing objects would lose their values, and they may belong to another application.
         if (!change.removed().isEmpty()) {
@@ -150,7 +207,9 @@ final class DefinitionCheck {
                 return;
             }
             // Helm needs the kind before it runs a hook, and checks the ownership only of other templates.
-            boolean beforeHook = finding.change().equals(DefinitionChange.NEW) && !templates.declares(key);
+            boolean beforeHook = finding.change().equals(DefinitionChange.NEW)
+                    && !templates.declares(key)
+                    && !withInvalidCopy.contains(key);
             if (inDirectory.contains(key) && (!templated.contains(key) || beforeHook)) {
                 applied.add(key);
             }

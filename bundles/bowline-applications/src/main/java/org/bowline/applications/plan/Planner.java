@@ -203,7 +203,7 @@ public final class Planner {
                         .filter(one -> one.status() == Signature.Status.TRUSTED)
                         .isPresent();
         check(plan, state, to);
-        cluster.checkDefinitions(plan, stored);
+        cluster.checkDefinitions(plan, state, stored, !withData);
         if (!signed && requiresSignature()) {
             plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
         }

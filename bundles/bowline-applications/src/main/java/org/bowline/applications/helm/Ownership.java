@@ -1,0 +1,35 @@
+package org.bowline.applications.helm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.bowline.applications.model.ReleaseName;
+
+/** The label and the annotations by which Helm recognises an object of a release. A missing one is empty. */
+public record Ownership(String manager, String release, String namespace) {
+    static final String MANAGER = "app.kubernetes.io/managed-by";
+    static final String RELEASE = "meta.helm.sh/release-name";
+    static final String NAMESPACE = "meta.helm.sh/release-namespace";
+
+    /** Returns what Helm expects of the release's objects. */
+    public static Ownership of(ReleaseName release) {
+        return new Ownership("Helm", release.name(), release.namespace());
+    }
+
+    public static Ownership read(JsonNode object) {
+        JsonNode annotations = object.at("/metadata/annotations");
+        return new Ownership(
+                object.at("/metadata/labels").path(MANAGER).asText(),
+                annotations.path(RELEASE).asText(),
+                annotations.path(NAMESPACE).asText());
+    }
+
+    /** Returns whether the object belongs to another release than the given one. */
+    public boolean conflictsWith(ReleaseName other) {
+        return !release.isEmpty() && !(release.equals(other.name()) && namespace.equals(other.namespace()));
+    }
+
+    /** Returns the label and the annotations, as part of a sentence. */
+    public String describe() {
+        return "the label %s=%s and the annotations %s=%s and %s=%s"
+                .formatted(MANAGER, manager, RELEASE, release, NAMESPACE, namespace);
+    }
+}
