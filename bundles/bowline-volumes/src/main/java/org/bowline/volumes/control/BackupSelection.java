@@ -201,8 +201,8 @@ public final class BackupSelection {
     /**
      * Returns the newest snapshot of each volume, or its substitute. Needs no API server.
      *
-     * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased, or if
-     *     its snapshot has been deleted
+     * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased;
+     *     {@link SnapshotRefusals#FAILED} if its snapshot has been deleted
      */
     public List<Snapshot> snapshots() throws RefusedException {
         requireNoJob();
@@ -229,9 +229,8 @@ public final class BackupSelection {
         return index.newest(volume)
                 .filter(newest -> newest.number() >= required)
                 .orElseThrow(() -> new RefusedException(
-                        SnapshotRefusals.BUSY,
-                        "The snapshot of " + volume.claim()
-                                + " was deleted during the backup. Start the backup again"));
+                        SnapshotRefusals.FAILED,
+                        "The snapshot of " + volume.claim() + " was deleted during the backup"));
     }
 
     /** Even a cancelled job counts, because it would continue in the restored site. */

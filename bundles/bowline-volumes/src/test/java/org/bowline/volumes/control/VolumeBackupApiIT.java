@@ -115,7 +115,7 @@ class VolumeBackupApiIT extends VolumeScenario {
 
         a.catalog.edit(edit -> edit.remove(own));
 
-        assertRefused(SnapshotRefusals.BUSY, backup::snapshots);
+        assertRefused(SnapshotRefusals.FAILED, backup::snapshots);
     }
 
     @Test
