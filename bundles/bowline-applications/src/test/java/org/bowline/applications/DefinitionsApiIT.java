@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what happens to a chart's CustomResourceDefinitions. */
 @Timeout(300)
@@ -157,24 +159,27 @@ class DefinitionsApiIT extends ModuleFixture {
         assertThat(rollback(false).plan().warnings()).anyMatch(text -> text.contains("v1.spec.colour"));
     }
 
-    @Test
-    void aRollbackThatDropsAStoredVersionIsRefusedUnlessAHookMayPrepareIt() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"pre-rollback, false, false", "pre-rollback, true, true", "post-rollback, false, true"})
+    void aRollbackThatDropsAStoredVersionIsRefusedUnlessAHookMayPrepareIt(
+            String event, boolean withData, boolean refused) throws IOException {
         String hook = """
                 ---
                 apiVersion: v1
                 kind: Pod
-                metadata: {name: prepare, annotations: {helm.sh/hook: pre-rollback}}
+                metadata: {name: prepare, annotations: {helm.sh/hook: {{ .Values.event | default "test" }} }}
                 spec: {containers: [{name: prepare, image: {{ quote .Values.image }}}]}
                 """;
         data.bindVolumes(snapshots);
         content.addPackage("1.0.0", definition(SIZE) + hook);
-        complete(install(""));
+        complete(install("event: " + event));
         content.addPackage("3.0.0", definition(SIZE).replace("storage: true", "storage: false") + STORED_AS_V2);
         complete(applications.upgrade(shop, request("3.0.0", "", 120), USER));
 
-        assertThat(rollback(false).plan().warnings()).anyMatch(text -> text.contains("may reject"));
-        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(rollback(true))))
-                .contains("storedVersions");
+        Plan plan = rollback(withData).plan();
+
+        assertThat(refused ? plan.missing() : plan.warnings()).asString().contains("storedVersions");
+        assertThat(plan.refused().isPresent()).isEqualTo(refused);
     }
 
     @Test
@@ -192,7 +197,7 @@ class DefinitionsApiIT extends ModuleFixture {
         addPackage("1.0.0", definition(SIZE), "");
         content.addPackage("2.0.0", definition(SIZE_AND_COLOUR));
         complete(install(""));
-        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+        assertThat(refusal(ApplicationRefusals.DEFINITION_REJECTED, () -> start(upgrade(""))))
                 .contains("meta.helm.sh/release-namespace=" + shop.namespace());
 
         api.apiextensions()
@@ -208,7 +213,10 @@ class DefinitionsApiIT extends ModuleFixture {
                                     "meta.helm.sh/release-namespace",
                                     shop.namespace()));
                 });
-        complete(upgrade(""));
+        Applications.Proposal upgrade = upgrade("");
+        assertThat(upgrade.plan().changes())
+                .noneMatch(change -> change.subject().equals("CustomResourceDefinition"));
+        complete(upgrade);
 
         assertThat(liveDefinition()).contains("colour");
     }
@@ -264,7 +272,7 @@ class DefinitionsApiIT extends ModuleFixture {
 
         complete(install(""));
         content.addPackage("2.0.0", definition(SIZE));
-        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+        assertThat(refusal(ApplicationRefusals.DEFINITION_REJECTED, () -> start(upgrade(""))))
                 .contains("operator")
                 .doesNotContain("meta.helm.sh");
     }
@@ -281,13 +289,13 @@ class DefinitionsApiIT extends ModuleFixture {
     void anInvalidDefinitionIsRefusedUnlessTheClusterCanKeepItsOwn() throws IOException {
         String invalid = definition("size: {type: whole}");
         addPackage("1.0.0", invalid, "");
-        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(install(""))))
+        assertThat(refusal(ApplicationRefusals.DEFINITION_REJECTED, () -> start(install(""))))
                 .contains("whole");
 
         content.addPackage("1.1.0", definition(SIZE));
         complete(applications.install(request("1.1.0", "", 120), USER));
         content.addPackage("2.0.0", invalid);
-        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+        assertThat(refusal(ApplicationRefusals.DEFINITION_REJECTED, () -> start(upgrade(""))))
                 .contains("whole");
 
         addPackage("3.0.0", invalid, "");

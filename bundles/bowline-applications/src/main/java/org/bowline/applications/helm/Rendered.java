@@ -79,6 +79,11 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             return (kind.equals("Job") || kind.equals("Pod")) && isHookOf(action);
         }
 
+        /** Like {@link #runsAsHookOf}, but only if the hook runs before Helm changes the other objects. */
+        public boolean runsBefore(Action action) {
+            return runsAsHookOf(action) && hookEvents.contains(action.preHookEvent());
+        }
+
         public boolean isWorkload() {
             return WORKLOADS.contains(kind) && !hook();
         }

@@ -32,7 +32,15 @@ public enum Action {
 
     /** Returns the events of the Helm hooks that run before and after this action. */
     public List<String> hookEvents() {
-        String name = this == UNINSTALL ? "delete" : label();
-        return List.of("pre-" + name, "post-" + name);
+        return List.of(preHookEvent(), "post-" + helmName());
+    }
+
+    /** Returns the first of the {@link #hookEvents}, which precedes the changes to other objects. */
+    public String preHookEvent() {
+        return "pre-" + helmName();
+    }
+
+    private String helmName() {
+        return this == UNINSTALL ? "delete" : label();
     }
 }

@@ -47,7 +47,12 @@ public final class ApplicationRefusals {
             "application-rejected",
             409,
             "Kubernetes rejects one of the chart's objects",
-            "Correct the values, or ask the publisher for a corrected chart. To change an immutable field, uninstall the application, which keeps its data, and install it again.");
+            "Correct the values, or ask the publisher for a corrected chart. To change an immutable field, uninstall the application and install it again. That keeps its volumes; check in the plan what it deletes.");
+    public static final RefusalType DEFINITION_REJECTED = RefusalType.of(
+            "application-definition-rejected",
+            409,
+            "One of the chart's custom resource definitions cannot be applied",
+            "Correct the values or the cluster's definition, or ask the publisher how to change to this version. Do not uninstall the application instead, because that can delete its definitions with all their objects.");
     public static final RefusalType UNSUPPORTED = RefusalType.of(
             "application-unsupported",
             409,

@@ -111,7 +111,7 @@ public final class ClusterCheck {
         boolean foreign = state.deployed() > 0
                 && state.application().creatorOf(state.deployed()).isEmpty();
         boolean hasHooks =
-                hooks && chart.rendered().resources().stream().anyMatch(one -> one.runsAsHookOf(plan.action()));
+                hooks && chart.rendered().resources().stream().anyMatch(one -> one.runsBefore(plan.action()));
         return rejection -> rejection.isCertain(hasHooks)
                 && (!foreign || chart.definitions().contains(rejection.object()));
     }
@@ -126,7 +126,10 @@ public final class ClusterCheck {
             String finding = "the %s %s: %s".formatted(object.kind(), object.name(), rejection.message());
             String text = DisplayName.sanitise(redactor.apply(finding), DryRun.MAX_MESSAGE);
             if (certain.test(rejection)) {
-                plan.refuse(ApplicationRefusals.REJECTED, "Kubernetes rejects " + text);
+                boolean definition = object.kind().equals(ObjectKey.DEFINITION);
+                plan.refuse(
+                        definition ? ApplicationRefusals.DEFINITION_REJECTED : ApplicationRefusals.REJECTED,
+                        "Kubernetes rejects " + text);
             } else {
                 plan.warn("Kubernetes may reject " + text);
             }

@@ -25,6 +25,7 @@ import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.plan.DefinitionChange.Effect;
+import org.bowline.base.application.Manifests;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +80,9 @@ final class DefinitionCheck {
         }
         try (MemoryBudget budget = MemoryBudget.open("The definition")) {
             Reply dryRun = server.dryRun(definition, budget);
+            boolean hook = !Manifests.hookEvents(definition.tree()).isEmpty();
             Rejection rejection =
-                    dryRun.succeeded() ? null : new Rejection(key, dryRun.status(), dryRun.message(), false, false);
+                    dryRun.succeeded() ? null : new Rejection(key, dryRun.status(), dryRun.message(), hook, false);
             if (rejection != null && !rejection.isInvalid()) { // without the comparison, it must not be applied
                 throw new IOException("Cannot check the definition " + key.name() + ": " + dryRun.message());
             }
@@ -133,7 +135,7 @@ final class DefinitionCheck {
                 : "it exists and does not belong to this release. To hand it over, give it " + expected.describe()
                         + ". An uninstallation then deletes it with all its objects";
         plan.refuse(
-                ApplicationRefusals.REJECTED,
+                ApplicationRefusals.DEFINITION_REJECTED,
                 "The definition " + name + " is among the chart's templates, but " + reason);
     }
 
@@ -228,7 +230,8 @@ final class DefinitionCheck {
             section.change(name, change.effect().name().toLowerCase(Locale.ROOT));
         } else {
             section.change(name, "updated, without " + removed);
-            section.warning("Existing objects of " + name + " lose their values for " + removed);
+            section.warning(
+                    "The definition " + name + " loses " + removed + ". Its objects lose the values of removed fields");
         }
     }
 }

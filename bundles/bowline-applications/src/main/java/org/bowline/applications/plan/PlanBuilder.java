@@ -262,6 +262,7 @@ final class PlanBuilder {
         }
         // The names of new objects are only notes, because a chart may generate them randomly in each rendering.
         Map<String, List<String>> namesByKind = onlyIn(to, from.rendered()).stream()
+                .filter(object -> !object.kind().equals(ObjectKey.DEFINITION)) // they have their own section
                 .collect(Collectors.groupingBy(
                         Resource::kind, TreeMap::new, Collectors.mapping(this::name, Collectors.toList())));
         plan.section("New objects");

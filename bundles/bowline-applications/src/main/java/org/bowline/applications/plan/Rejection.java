@@ -26,13 +26,16 @@ record Rejection(ObjectKey object, int status, String message, boolean hook, boo
     }
 
     /**
-     * Hooks may delete or migrate what cannot be changed, and may upgrade a definition. An operator may also do that
-     * before the object is created as a hook.
+     * Hooks may delete or migrate what cannot be changed, and may upgrade a definition. If the object is a hook itself,
+     * an earlier one or an operator may do so.
+     *
+     * @param hasHooks whether a Job or a Pod runs before Helm changes the other objects
      */
     boolean isCertain(boolean hasHooks) {
+        boolean mayBePrepared = hook || hasHooks;
         boolean mayBeRenamed = object.name().contains("1") // Helm renders .Release.Revision as 1 here
                 && !object.kind().equals(ObjectKey.DEFINITION);
-        boolean avoidable = isImmutable() ? hasHooks || mayBeRenamed : (hook || hasHooks) && oldSchema;
+        boolean avoidable = isImmutable() ? mayBePrepared || mayBeRenamed : mayBePrepared && oldSchema;
         return isInvalid() && !avoidable;
     }
 }
