@@ -21,6 +21,12 @@ public final class MemoryPresence implements Presence {
         private final Map<HostId, PresenceReport> reports = new ConcurrentHashMap<>();
         private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
+        /** Sets the time since the host's last message, until it publishes a value. */
+        public void silentFor(HostId host, Duration age) {
+            reports.computeIfPresent(
+                    host, (id, was) -> new PresenceReport(was.bootId(), was.values(), age, was.reachable()));
+        }
+
         /** Marks the given host as reachable or unreachable. */
         public void reachable(HostId host, boolean reachable) {
             reports.computeIfPresent(

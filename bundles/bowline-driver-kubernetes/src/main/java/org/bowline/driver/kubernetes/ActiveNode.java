@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /** The background work of a node, from its first reconciliation until it is stopped. Thread-safe. */
 final class ActiveNode {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveNode.class);
-    private static final Duration NETWORK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration NETWORK_INTERVAL = Duration.ofSeconds(1); // delays the detection of a loss
     private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(30); // leaves the CPU to starting daemons
     private static final Duration SNAPSHOT_CHECK = Duration.ofMinutes(10); // the schedule uses a clock that can jump
     private static final Duration RESYNC_INTERVAL = Duration.ofMinutes(10); // changes wake the controllers sooner

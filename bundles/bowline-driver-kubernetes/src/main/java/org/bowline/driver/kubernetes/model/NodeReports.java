@@ -1,5 +1,8 @@
 package org.bowline.driver.kubernetes.model;
 
+import java.util.HashMap;
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +15,32 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
 
-/** The state that nodes publish in presence. Reports of unreachable hosts are ignored. Thread-safe and non-blocking. */
-public record NodeReports(Presence presence) {
+/**
+ * The state that nodes publish in presence. Reports of unreachable and lost hosts are ignored. Thread-safe and
+ * non-blocking.
+ */
+public final class NodeReports {
     private static final String KEY = "kubernetes";
     private static final String VIRTUAL_IP = "virtual-ip";
     private static final String EPOCH = "kubernetes-epoch";
     private static final String RECOVERY = "kubernetes-recovery";
     private static final int MAX_PROBLEM = 200; // characters
+
+    private final Presence presence;
+    private volatile Set<HostId> lost = Set.of();
+
+    public NodeReports(Presence presence) {
+        this.presence = presence;
+    }
+
+    public Presence presence() {
+        return presence;
+    }
+
+    /** Sets the hosts that are lost, which is known a few seconds before presence reports them as unreachable. */
+    public void setLost(List<Peer> nodes) {
+        lost = nodes.stream().map(Peer::host).collect(Collectors.toUnmodifiableSet());
+    }
 
     /**
      * The state of one node.
@@ -75,7 +97,9 @@ public record NodeReports(Presence presence) {
 
     /** Returns the current reports. This copies the presence table, so use one snapshot for related lookups. */
     public Snapshot snapshot() {
-        return new Snapshot(presence.reports());
+        Map<HostId, PresenceReport> hosts = new HashMap<>(presence.reports());
+        hosts.keySet().removeAll(lost);
+        return new Snapshot(hosts);
     }
 
     /** The reports of all hosts at one moment. */

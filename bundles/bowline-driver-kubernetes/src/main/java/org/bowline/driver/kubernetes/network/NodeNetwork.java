@@ -11,37 +11,27 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.model.Subnet;
 
-/**
- * Keeps this node's network in line with the hosts that are alive. A host is <em>lost</em> if its agent is unreachable
- * and its kernel does not respond either; a dead agent alone changes nothing. Thread-safe.
- */
+/** Keeps this node's network in line with the hosts that are not {@linkplain LossDetector lost}. Thread-safe. */
 public final class NodeNetwork {
     private final NodeReports reports;
     private final PodNetwork pods = new PodNetwork();
     private final VirtualIp virtualIp;
-    private volatile List<Peer> lost = List.of();
+    private final LossDetector losses;
 
     public NodeNetwork(NodeReports reports) {
         this.reports = reports;
         this.virtualIp = new VirtualIp(reports);
+        this.losses = new LossDetector(reports, HostProbe::silent);
     }
 
     /** Returns the lost nodes. A worker watches only the control-plane nodes. Does not block. */
     public List<Peer> lost() {
-        return lost;
+        return losses.lost();
     }
 
-    /** Probes the hosts whose agents are unreachable, which blocks for up to a second. */
+    /** Probes the hosts whose heartbeats are overdue, which blocks for up to a second. */
     public void detectLostHosts(NodeSpec spec) throws IOException {
-        NodeReports.Snapshot now = reports.snapshot();
-        List<Peer> suspects = (spec.isControlPlane() ? spec.nodes() : spec.controlPlane())
-                .stream()
-                        .filter(node ->
-                                !node.equals(spec.self()) && Subnet.isAddress(node.address()) && !now.isReachable(node))
-                        .toList();
-        Set<String> silent =
-                HostProbe.silent(suspects.stream().map(Peer::address).toList());
-        lost = suspects.stream().filter(node -> silent.contains(node.address())).toList();
+        losses.detect(spec);
     }
 
     /**
@@ -55,6 +45,7 @@ public final class NodeNetwork {
         String address = spec.self().address();
         Lan lan = Lan.of(address)
                 .orElseThrow(() -> new NotReadyException("No network interface has the node's address " + address));
+        List<Peer> lost = lost();
         List<Peer> alive = spec.controlPlane().stream()
                 .filter(node -> !lost.contains(node))
                 .toList();
@@ -73,7 +64,7 @@ public final class NodeNetwork {
 
     /** Removes everything that {@link #update} has added. */
     public synchronized void remove() throws IOException {
-        lost = List.of();
+        losses.reset();
         virtualIp.release();
         pods.remove();
     }

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.model;
 
+import java.time.Duration;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
@@ -75,6 +76,10 @@ public final class TestCluster {
         List.of(failed).forEach(name -> states.put(name, ComponentState.FAILED));
         String problem = failed.length == 0 ? "" : failed[0] + " has exited";
         reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, problem));
+    }
+
+    public void missHeartbeats(Peer node, Duration silence) {
+        board.silentFor(node.host(), silence);
     }
 
     public void stopAgent(Peer node) {
