@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.controller;
 
+import org.bowline.driver.kubernetes.model.NodePaths;
 import java.io.IOException;
 import java.util.Map;
 import org.bowline.api.content.Digest;
@@ -33,7 +34,7 @@ public final class Addons {
                     "dnsImage",
                     dnsImages.of(bundle),
                     "dnsAddress",
-                    spec.config().dnsAddress());
+                    spec.config().dnsAddress(), "dnsDirectory", NodePaths.DNS.toString());
             kubectl.apply(Templates.render("addons.yaml", values));
             appliedBundle = bundle;
         }

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.model;
 
+import java.nio.file.StandardCopyOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,9 @@ public record NodePaths(Path root) {
 
     /** The kubeconfig with all permissions, which only control-plane nodes have. */
     public static final Path ADMIN_KUBECONFIG = CONFIG.resolve("admin.conf");
+
+    /** The directory that the CoreDNS pod mounts. */
+    public static final Path DNS = RUN.resolve("dns");
 
     /** The socket and state of containerd. The directory exists only while containers may be running. */
     public static final Path RUNTIME = RUN.resolve("runtime");
@@ -68,6 +72,17 @@ public record NodePaths(Path root) {
                     file.getParent(),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             AtomicFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Like {@link #writeConfig}, for the file that CoreDNS imports. It does not run as root. */
+    public static void writeForDns(String text) throws IOException {
+        Path file = DNS.resolve("forward");
+        if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+            Files.setPosixFilePermissions(Files.createDirectories(DNS), PosixFilePermissions.fromString("rwxr-xr-x"));
+            Path next = Files.writeString(DNS.resolve("forward.next"), text);
+            Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }

@@ -39,7 +39,7 @@ record NodeConfiguration(Map<String, Object> values, String containerd, String k
         boolean mayLowerOomScore = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .anyMatch(line -> line.startsWith("CapEff:")
                         && new BigInteger(line.substring(7).strip(), 16).testBit(CAP_SYS_RESOURCE));
-        String resolvers = resolvers();
+        Resolvers resolvers = Resolvers.ofHost();
         Map<String, Object> values = new HashMap<>();
         values.putAll(Map.of(
                 "node", paths.node(), "bin", paths.bin(), "config", NodePaths.CONFIG, "runtime", NodePaths.RUNTIME));
@@ -78,25 +78,15 @@ record NodeConfiguration(Map<String, Object> values, String containerd, String k
                         : Files.readAllLines(Path.of("/proc/self/oom_score_adj"))
                                 .get(0));
         values.put("disableAppArmor", HostPrograms.find("apparmor_parser").isEmpty());
-        values.put("resolvConf", resolvers.isEmpty() ? "" : NodePaths.CONFIG.resolve("resolv.conf"));
+        values.put("resolvConf", resolvers.servers().isEmpty() ? "" : NodePaths.CONFIG.resolve("resolv.conf"));
         String containerd = Templates.render("containerd.toml", values);
         String kubelet = Templates.render("kubelet.yaml", values);
-        NodePaths.writeConfig("resolv.conf", resolvers);
+        NodePaths.writeConfig("resolv.conf", resolvers.resolvConf());
+        NodePaths.writeForDns(resolvers.corefile());
         NodePaths.writeConfig("containerd.toml", containerd);
         NodePaths.writeConfig("kubelet.yaml", kubelet);
         NodePaths.writeConfig("registries/_default/hosts.toml", Templates.render("hosts.toml", values));
         NodePaths.writeConfig("cni/10-bowline.conflist", Templates.render("cni.json", values));
         return new NodeConfiguration(values, containerd, kubelet);
-    }
-
-    /** Returns the host's name servers that a pod can reach, in the format of resolv.conf. */
-    private static String resolvers() throws IOException {
-        Path resolved = Path.of("/run/systemd/resolve/resolv.conf");
-        Path file = Files.exists(resolved) ? resolved : Path.of("/etc/resolv.conf");
-        return !Files.exists(file)
-                ? ""
-                : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-                        .filter(line -> line.matches("nameserver\\s+(?!127\\.)[\\d.]+\\s*"))
-                        .collect(Collectors.joining("\n"));
     }
 }

@@ -30,7 +30,9 @@ data:
         pods insecure
         fallthrough in-addr.arpa
       }
-      forward . /etc/resolv.conf
+      # A pod's resolv.conf is a copy from its start, so each node's agent keeps this file up to date instead.
+      import /etc/node/forward
+      reload 4s
       loadbalance
     }
 ---
@@ -82,5 +84,9 @@ spec:
             allowPrivilegeEscalation: false
             # The official binary has this file capability, and cannot be executed without it.
             capabilities: {drop: [ALL], add: [NET_BIND_SERVICE]}
-          volumeMounts: [{name: config, mountPath: /etc/coredns}]
-      volumes: [{name: config, configMap: {name: coredns}}]
+          volumeMounts:
+            - {name: config, mountPath: /etc/coredns}
+            - {name: node, mountPath: /etc/node, readOnly: true}
+      volumes:
+        - {name: config, configMap: {name: coredns}}
+        - {name: node, hostPath: {path: ${dnsDirectory}, type: Directory}}
