@@ -15,6 +15,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 record BootTime(long seconds, long jump) {
     private static final String FILE = "boot-time";
     private static final long TOLERANCE = 60; // seconds; the API server rejects tokens from further in the future
+    private static final long ROUNDING = 1; // seconds
 
     static BootTime measure() throws IOException {
         long uptime = (long) Double.parseDouble(
@@ -28,9 +29,12 @@ record BootTime(long seconds, long jump) {
         return Math.abs(jump) > TOLERANCE;
     }
 
-    /** Records the first measurement, and the one after a jump. Smaller differences add up. */
+    /**
+     * Records the measurement, so that small steps do not add up: a token from before one step is valid again by the
+     * time of the next.
+     */
     void record() throws IOException {
-        if (hasJumped() || !Files.exists(NodePaths.CONFIG.resolve(FILE))) {
+        if (Math.abs(jump) > ROUNDING || !Files.exists(NodePaths.CONFIG.resolve(FILE))) {
             NodePaths.writeConfig(FILE, Long.toString(seconds));
         }
     }
