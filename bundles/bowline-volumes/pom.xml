@@ -29,7 +29,6 @@
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
-      <version>${version.jna}</version>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -153,6 +153,7 @@
     <bundle dependency="true">mvn:org.bouncycastle/bcprov-jdk18on/${version.bouncycastle}</bundle>
     <bundle dependency="true">mvn:org.bouncycastle/bcutil-jdk18on/${version.bouncycastle}</bundle>
     <bundle dependency="true">mvn:org.bouncycastle/bcpkix-jdk18on/${version.bouncycastle}</bundle>
+    <bundle dependency="true">mvn:net.java.dev.jna/jna/${version.jna}</bundle>
     <bundle>mvn:org.bowline/bowline-driver-kubernetes/${project.version}</bundle>
   </feature>
 
@@ -194,6 +195,7 @@
 
   <feature name="bowline-time" version="${project.version}" description="Serves the leaders' time to the group">
     <feature version="${project.version}" dependency="true">bowline-spi</feature>
+    <bundle dependency="true">mvn:net.java.dev.jna/jna/${version.jna}</bundle>
     <bundle>mvn:org.bowline/bowline-time/${project.version}</bundle>
   </feature>
 

@@ -89,7 +89,7 @@ class ArchitectureTest {
             "com.google.protobuf",
             "volumes",
             "com.sun.jna",
-            "volumes",
+            "volumes|driver-kubernetes|time",
             "com.github.luben.zstd",
             "content|volumes");
 

@@ -1,5 +1,6 @@
 package org.bowline.volumes.files;
 
+import org.bowline.base.libc.CLibrary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public record DiskUsage(long bytes, long files) {
         /** Returns the file system that contains a path, at the cost of one system call. */
         public static Disk of(Path path) throws IOException {
             long[] status = new long[16]; // struct statvfs
-            Libc.check(Libc.statvfs(Libc.cString(Libc.raw(path)), status), "read the free space of " + path);
+            CLibrary.check(Libc.statvfs(Libc.cString(Libc.raw(path)), status), "read the free space of " + path);
             long blockSize = status[1];
             return new Disk(
                     new DiskUsage(status[2] * blockSize, status[5]), new DiskUsage(status[4] * blockSize, status[7]));

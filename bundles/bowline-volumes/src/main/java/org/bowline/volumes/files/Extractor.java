@@ -1,5 +1,6 @@
 package org.bowline.volumes.files;
 
+import org.bowline.base.libc.CLibrary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
@@ -111,7 +112,7 @@ public final class Extractor {
         FileStatus status = entry.status();
         byte[] path = Libc.cString(path(entry));
         if (status.type() == FileStatus.DIRECTORY) {
-            Libc.check(Libc.mkdir(path, 0700), "create a directory");
+            CLibrary.check(Libc.mkdir(path, 0700), "create a directory");
             parents.push(entry);
             return;
         }
@@ -120,13 +121,13 @@ public final class Extractor {
             return;
         }
         switch (status.type()) {
-            case FileStatus.SYMLINK -> Libc.check(Libc.symlink(Libc.cString(entry.target()), path), "create a link");
-            case FileStatus.FIFO -> Libc.check(Libc.mkfifo(path, 0600), "create a FIFO");
+            case FileStatus.SYMLINK -> CLibrary.check(Libc.symlink(Libc.cString(entry.target()), path), "create a link");
+            case FileStatus.FIFO -> CLibrary.check(Libc.mkfifo(path, 0600), "create a FIFO");
             default -> write(entry);
         }
         setAttributes(entry);
         if (status.linked()) {
-            Libc.check(Libc.link(path, firstLink), "create a hard link");
+            CLibrary.check(Libc.link(path, firstLink), "create a hard link");
         }
     }
 
@@ -145,7 +146,7 @@ public final class Extractor {
                     }
                 }
                 if ((block.index() + 1) % WRITE_BEHIND == 0) {
-                    Libc.check(Libc.startWriteback(created.descriptor()), "write a file to disk");
+                    CLibrary.check(Libc.startWriteback(created.descriptor()), "write a file to disk");
                 }
             }
             file.setLength(entry.status().size());
@@ -156,19 +157,19 @@ public final class Extractor {
     private void setAttributes(FileEntry entry) throws IOException {
         FileStatus status = entry.status();
         byte[] path = Libc.cString(path(entry));
-        Libc.check(Libc.lchown(path, status.user(), status.group()), "set the owner of a file");
+        CLibrary.check(Libc.lchown(path, status.user(), status.group()), "set the owner of a file");
         if (status.type() != FileStatus.SYMLINK) {
             for (Map.Entry<String, String> attribute : entry.attributes().entrySet()) {
                 String value = attribute.getValue();
-                Libc.check(
+                CLibrary.check(
                         Libc.lsetxattr(path, Libc.cString(attribute.getKey()), Libc.cString(value), value.length(), 0),
                         "set an extended attribute");
             }
-            Libc.check(Libc.chmod(path, status.mode() & 07777), "set the mode of a file");
+            CLibrary.check(Libc.chmod(path, status.mode() & 07777), "set the mode of a file");
         }
         Instant time = Instant.EPOCH.plusNanos(status.modified());
         long[] times = {time.getEpochSecond(), time.getNano(), time.getEpochSecond(), time.getNano()};
-        Libc.check(Libc.utimensat(Libc.AT_FDCWD, path, times, Libc.AT_SYMLINK_NOFOLLOW), "set the time of a file");
+        CLibrary.check(Libc.utimensat(Libc.AT_FDCWD, path, times, Libc.AT_SYMLINK_NOFOLLOW), "set the time of a file");
     }
 
     private void checkSpace() throws IOException {

@@ -1,5 +1,7 @@
 package org.bowline.volumes.files;
 
+import static org.bowline.base.libc.CLibrary.callInt;
+import static org.bowline.base.libc.CLibrary.callLong;
 import com.sun.jna.Function;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
@@ -46,15 +48,6 @@ final class Libc {
     static final int ENODATA = 61;
     static final int EOPNOTSUPP = 95;
 
-    private static final Map<String, Function> FUNCTIONS = new ConcurrentHashMap<>();
-    private static final NativeLibrary LIBRARY;
-
-    static {
-        // By default, JNA unpacks its library into the user's home directory.
-        System.getProperties().putIfAbsent("jna.tmpdir", System.getProperty("java.io.tmpdir"));
-        LIBRARY = NativeLibrary.getInstance(Platform.C_LIBRARY_NAME);
-    }
-
     private Libc() {}
 
     /** Converts a string with one byte per character to a C string. */
@@ -70,18 +63,6 @@ final class Libc {
     /** Returns whether the last call failed with the given error. */
     static boolean failedWith(long result, int error) {
         return result < 0 && Native.getLastError() == error;
-    }
-
-    /** Returns the result of the last call, unless it failed. The action completes the sentence "cannot …". */
-    static long check(long result, String action) throws IOException {
-        if (result < 0) {
-            throw new IOException("cannot " + action + ": " + strerror(Native.getLastError()));
-        }
-        return result;
-    }
-
-    static String strerror(int error) {
-        return function("strerror").invokeString(new Object[] {error}, false);
     }
 
     static int openat(int directory, byte[] path, int flags, int mode) {
@@ -187,20 +168,5 @@ final class Libc {
 
     static int utimensat(int directory, byte[] path, long[] times, int flags) {
         return callInt("utimensat", directory, path, times, flags);
-    }
-
-    private static int callInt(String name, Object... arguments) {
-        return function(name).invokeInt(arguments);
-    }
-
-    private static long callLong(String name, Object... arguments) {
-        return function(name).invokeLong(arguments);
-    }
-
-    /**
-     * JNA keeps a class that is mapped with {@code Native.register} forever, and with it every version of this module.
-     */
-    private static Function function(String name) {
-        return FUNCTIONS.computeIfAbsent(name, LIBRARY::getFunction);
     }
 }

@@ -1,5 +1,6 @@
 package org.bowline.volumes.files;
 
+import org.bowline.base.libc.CLibrary;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ record OpenFile(int descriptor) implements Closeable {
     record Allocation(int type, long bytes, int links) {}
 
     static OpenFile open(String path, int flags) throws IOException {
-        return new OpenFile((int) Libc.check(
+        return new OpenFile((int) CLibrary.check(
                 Libc.openat(Libc.AT_FDCWD, Libc.cString(path), flags | Libc.O_CLOEXEC, 0600), "open a file"));
     }
 
@@ -33,7 +34,7 @@ record OpenFile(int descriptor) implements Closeable {
     @Nullable
     OpenFile child(String name) throws IOException {
         int child = Libc.openat(descriptor, Libc.cString(name), Libc.O_PATH | Libc.O_NOFOLLOW | Libc.O_CLOEXEC, 0);
-        return Libc.failedWith(child, Libc.ENOENT) ? null : new OpenFile((int) Libc.check(child, "open a file"));
+        return Libc.failedWith(child, Libc.ENOENT) ? null : new OpenFile((int) CLibrary.check(child, "open a file"));
     }
 
     /** Returns a path that resolves to exactly this inode. */
@@ -51,7 +52,7 @@ record OpenFile(int descriptor) implements Closeable {
                 Libc.STATX_BASIC_STATS,
                 out.array());
         if (!Libc.failedWith(result, Libc.ENOENT)) {
-            Libc.check(result, "read the status of a file");
+            CLibrary.check(result, "read the status of a file");
         }
         return out;
     }
@@ -94,7 +95,7 @@ record OpenFile(int descriptor) implements Closeable {
         try (OpenFile directory = open(path(), 0)) {
             while (true) {
                 long size = Libc.getdents64(directory.descriptor, entries, entries.length);
-                if (Libc.failedWith(size, Libc.ENOENT) || Libc.check(size, "list a directory") == 0) {
+                if (Libc.failedWith(size, Libc.ENOENT) || CLibrary.check(size, "list a directory") == 0) {
                     return;
                 }
                 for (int at = 0; at < size; at += fields.getChar(at + 16)) {
@@ -143,7 +144,7 @@ record OpenFile(int descriptor) implements Closeable {
 
     private static String text(byte[] buffer, long result) throws IOException {
         return new String(
-                buffer, 0, (int) Libc.check(result, "read a link or an attribute"), StandardCharsets.ISO_8859_1);
+                buffer, 0, (int) CLibrary.check(result, "read a link or an attribute"), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the first offset from the given one that is not in a hole, or {@code Long.MAX_VALUE}. */
@@ -161,14 +162,14 @@ record OpenFile(int descriptor) implements Closeable {
 
     private long seek(long offset, int whence) throws IOException {
         long next = Libc.lseek(descriptor, offset, whence);
-        return Libc.failedWith(next, Libc.ENXIO) ? Long.MAX_VALUE : Libc.check(next, "seek in a file");
+        return Libc.failedWith(next, Libc.ENXIO) ? Long.MAX_VALUE : CLibrary.check(next, "seek in a file");
     }
 
     /** Reads into the start of a direct buffer, and returns the count, which is short only at the end of the file. */
     int read(ByteBuffer buffer, int length, long offset) throws IOException {
         int done = 0;
         for (long count = 1; count > 0 && done < length; done += (int) count) {
-            count = Libc.check(
+            count = CLibrary.check(
                     Libc.pread(descriptor, buffer.slice(done, length - done), length - done, offset + done),
                     "read a file");
         }
@@ -197,7 +198,7 @@ record OpenFile(int descriptor) implements Closeable {
 
     /** Flushes the whole file system that contains this file. */
     void syncFileSystem() throws IOException {
-        Libc.check(Libc.syncfs(descriptor), "flush the file system");
+        CLibrary.check(Libc.syncfs(descriptor), "flush the file system");
     }
 
     @Override

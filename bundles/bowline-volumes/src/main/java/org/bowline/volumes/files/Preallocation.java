@@ -1,5 +1,6 @@
 package org.bowline.volumes.files;
 
+import org.bowline.base.libc.CLibrary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -76,25 +77,25 @@ public final class Preallocation {
      */
     private static boolean lease(OpenFile file) throws IOException {
         // Linux signals the holder when another process waits, and the default signal would terminate the agent.
-        Libc.check(Libc.fcntl(file.descriptor(), Libc.F_SETSIG, Libc.SIGURG), "prepare a lease");
+        CLibrary.check(Libc.fcntl(file.descriptor(), Libc.F_SETSIG, Libc.SIGURG), "prepare a lease");
         return Libc.fcntl(file.descriptor(), Libc.F_SETLEASE, Libc.F_WRLCK) == 0;
     }
 
     private static void punch(OpenFile file) throws IOException {
         FileStatus status = file.status("");
-        Libc.check(Libc.ftruncate(file.descriptor(), status.size()), "free the blocks after the end of a file");
+        CLibrary.check(Libc.ftruncate(file.descriptor(), status.size()), "free the blocks after the end of a file");
         // Until it is flushed, only the page cache shows that a preallocated block has data. A search for holes can
         // miss a page that is concurrently written back and evicted.
-        Libc.check(Libc.fdatasync(file.descriptor()), "flush a file");
+        CLibrary.check(Libc.fdatasync(file.descriptor()), "flush a file");
         forEachHole(file, (offset, length) -> {
             if (Libc.fcntl(file.descriptor(), Libc.F_GETLEASE, 0) != Libc.F_WRLCK) {
                 throw new IOException("another process is opening a file"); // Linux delays it for only 45 s
             }
-            Libc.check(Libc.fallocate(file.descriptor(), Libc.PUNCH_HOLE, offset, length), "free unwritten blocks");
+            CLibrary.check(Libc.fallocate(file.descriptor(), Libc.PUNCH_HOLE, offset, length), "free unwritten blocks");
         });
         Instant time = Instant.EPOCH.plusNanos(status.modified());
         long[] times = {time.getEpochSecond(), time.getNano(), time.getEpochSecond(), time.getNano()};
-        Libc.check(Libc.utimensat(Libc.AT_FDCWD, Libc.cString(file.path()), times, 0), "set the time of a file");
+        CLibrary.check(Libc.utimensat(Libc.AT_FDCWD, Libc.cString(file.path()), times, 0), "set the time of a file");
     }
 
     private static void forEachHole(OpenFile file, HoleConsumer holes) throws IOException {
