@@ -57,5 +57,5 @@ const HELP = { doc: 'time', commands: { 'site:time': 'Show where each host’s t
 
 export default {
   buttons: [{ page: '/config', component: TimeButton, help: HELP }],
-  auditTitles: { 'time.step': 'Clock set' },
+  auditTitles: { 'time.step': 'Clock set', 'time.slew': 'Gradual correction of the clock' },
 } satisfies Extension;

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Steps this host's clock to the leaders' time. Every host, including a leader, measures all leaders and applies the
+ * Sets this host's clock to the leaders' time. Every host, including a leader, measures all leaders and applies the
  * same rule.
  *
  * @param measure reads another host's clock
@@ -28,10 +28,14 @@ record ClockSynchroniser(HostClock clock, Function<HostId, Optional<Sample>> mea
     /** The largest offset that is tolerated, in ms. It exceeds any measuring error, so equal clocks are never set. */
     private static final long TOLERANCE = 2 * TimeProtocol.MAX_ROUND_TRIP;
 
+    /** The largest offset that is slewed, in ms. That takes five and a half hours. */
+    private static final long MAX_SLEW = 10_000;
+
+    private static final long SLEW_TARGET = 200; // ms; a slew corrects 150 ms between two measurements
     private static final int MAX_FOLLOWERS = 9; // that a leader measures
 
     /**
-     * Measures the other clocks, and steps this one if necessary.
+     * Measures the other clocks, and corrects this one if necessary.
      *
      * @param reachable the hosts that are worth contacting
      * @throws IOException if the clock cannot be set
@@ -43,11 +47,13 @@ record ClockSynchroniser(HostClock clock, Function<HostId, Optional<Sample>> mea
         }
         Sample reference = Sample.ofLeaders(leaders)
                 .orElseGet(() -> Sample.ofLostLeaders(leaders, samples(view, followers(view, reachable), reachable)));
-        if (Math.abs(reference.offset()) > TOLERANCE) {
+        if (Math.abs(reference.offset()) > (clock.isSlewing() ? SLEW_TARGET : TOLERANCE)) {
             if (clock.checkNtp()) {
                 return GroupTime.NTP;
             }
-            step(view, reference);
+            correct(view, reference);
+        } else {
+            clock.stopSlewing();
         }
         if (reference.isLost() && view.voters().contains(reference.host())) {
             return new TimeSource(Kind.OWN_CLOCK, "The leaders lost their time while they were off. Set their clocks.");
@@ -80,11 +86,23 @@ record ClockSynchroniser(HostClock clock, Function<HostId, Optional<Sample>> mea
                 .toList();
     }
 
-    private void step(GroupView view, Sample reference) throws IOException {
-        clock.step(reference.offset());
-        String detail = "Set the clock to the time of " + view.name(reference.host()) + "; the clock was "
+    private void correct(GroupView view, Sample reference) throws IOException {
+        String source = "the time of " + view.name(reference.host()) + "; the clock was "
                 + new ClockDifference(Math.round(-reference.offset() / 1000.0)).text();
+        if (Math.abs(reference.offset()) > MAX_SLEW) {
+            clock.step(reference.offset());
+            record("time.step", "Set the clock to " + source);
+            return;
+        }
+        boolean continues = clock.isSlewing();
+        clock.slew(reference.offset());
+        if (!continues) {
+            record("time.slew", "Began to slew the clock towards " + source);
+        }
+    }
+
+    private void record(String action, String detail) {
         LOG.info("{}", detail);
-        audit.record(AuditEvent.done(Actor.SYSTEM, "time.step", "", detail));
+        audit.record(AuditEvent.done(Actor.SYSTEM, action, "", detail));
     }
 }

@@ -116,9 +116,16 @@ public final class GroupTime implements ProtocolHandler, Routes {
         this.group = group;
         this.presence = presence;
         this.settings = settings;
-        clock = new HostClock(Path.of(config.root()), host.data(), InstantSource.system());
+        Path root = Path.of(config.root());
+        Slew slew = root.equals(Path.of("/")) ? Slew.KERNEL : GroupTime::refuseSlew;
+        clock = new HostClock(root, host.data(), InstantSource.system(), slew);
         protocol = new TimeProtocol(peers, clock);
         synchroniser = new ClockSynchroniser(clock, protocol::measure, audit);
+    }
+
+    /** Tests set another root, and must not change the real clock. */
+    private static void refuseSlew(long offset) throws IOException {
+        throw new IOException("the clock can be slewed only if system.root is /");
     }
 
     @Activate
@@ -193,8 +200,10 @@ public final class GroupTime implements ProtocolHandler, Routes {
             TimeSource source;
             if (clock.read().ntp()) {
                 clock.accept();
+                clock.stopSlewing();
                 source = NTP;
             } else if (obstacle.isPresent()) {
+                clock.stopSlewing();
                 source = new TimeSource(Kind.OWN_CLOCK, obstacle.get());
             } else {
                 source = synchroniser.synchronise(view, reachable);

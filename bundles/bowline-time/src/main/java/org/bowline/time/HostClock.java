@@ -43,11 +43,14 @@ final class HostClock {
     private final Path root;
     private final StateFile file;
     private final InstantSource wall;
+    private final Slew slew;
+    private boolean slewing;
     private long saved; // ms since 1970
     private volatile long lostAt; // the saved time if the clock was earlier at startup; otherwise 0
     private volatile boolean ntp;
 
-    HostClock(Path root, Path data, InstantSource wall) throws IOException {
+    HostClock(Path root, Path data, InstantSource wall, Slew slew) throws IOException {
+        this.slew = slew;
         this.root = root;
         this.wall = wall;
         file = new StateFile(Files.createDirectories(data.resolve("time")).resolve("last-seen"));
@@ -98,6 +101,7 @@ final class HostClock {
      * Moves the clock by the given number of ms. The step is relative, so a slow start of the program adds no error.
      */
     void step(long offset) throws IOException {
+        stopSlewing();
         run("bin/date", "-u", "-s", (offset < 0 ? "" : "+") + BigDecimal.valueOf(offset, 3) + " seconds");
         if (Files.exists(root.resolve("sbin/hwclock"))) {
             try {
@@ -105,6 +109,23 @@ final class HostClock {
             } catch (IOException e) {
                 LOG.warn("Cannot set the hardware clock; the time may be wrong after a reboot: {}", e.getMessage());
             }
+        }
+    }
+
+    /** Moves the clock gradually by the given number of ms, instead of by what remains of an earlier call. */
+    void slew(long offset) throws IOException {
+        slew.start(offset);
+        slewing = true;
+    }
+
+    boolean isSlewing() {
+        return slewing;
+    }
+
+    void stopSlewing() throws IOException {
+        if (slewing) {
+            slew.start(0);
+            slewing = false;
         }
     }
 

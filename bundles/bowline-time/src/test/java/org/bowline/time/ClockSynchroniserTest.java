@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ class ClockSynchroniserTest {
         final HostId id;
         final Path root;
         final HostClock clock;
+        final List<Long> slews = new ArrayList<>();
         long start;
 
         Machine(char name, long start) throws IOException {
@@ -50,7 +52,7 @@ class ClockSynchroniserTest {
             root = base.resolve("" + name);
             install("bin/date", "echo \"${3% seconds}\" >>\"$0.steps\"");
             Files.writeString(root.resolve("bin/date.steps"), "");
-            clock = new HostClock(root, root, () -> NOW.plusMillis(error()));
+            clock = new HostClock(root, root, () -> NOW.plusMillis(error()), slews::add);
             clock.save();
             running.put(id, this);
         }
@@ -222,5 +224,34 @@ class ClockSynchroniserTest {
         follower.install("bin/date", "echo Operation not permitted; exit 1");
 
         assertThatIOException().isThrownBy(follower::synchronise).withMessageContaining("not permitted");
+    }
+
+    @Test
+    void anOffsetOfSecondsIsSlewedUntilTheClocksAgree() throws IOException {
+        leaders = "a";
+        new Machine('a', 0);
+        Machine follower = new Machine('b', 5000);
+
+        for (long error : List.of(5000, 1000, 100, 1000)) {
+            follower.start = error;
+            follower.synchronise();
+        }
+
+        assertThat(follower.slews).containsExactly(-5000L, -1000L, 0L);
+        assertThat(follower.steps()).isEmpty();
+    }
+
+    @Test
+    void aStepEndsTheSlew() throws IOException {
+        leaders = "a";
+        new Machine('a', 0);
+        Machine follower = new Machine('b', -10_000);
+        follower.synchronise();
+
+        follower.start = -10_001;
+        follower.synchronise();
+
+        assertThat(follower.slews).containsExactly(10_000L, 0L);
+        assertThat(follower.steps()).containsExactly(10_001L);
     }
 }

@@ -1,10 +1,10 @@
 package org.bowline.volumes.files;
 
-import org.bowline.base.libc.CLibrary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.LongAdder;
+import org.bowline.base.libc.CLibrary;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
 

@@ -1,6 +1,5 @@
 package org.bowline.volumes.files;
 
-import org.bowline.base.libc.CLibrary;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.base.libc.CLibrary;
 import org.bowline.base.process.FileTree;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.volumes.files.DiskUsage.Disk;
@@ -121,7 +121,8 @@ public final class Extractor {
             return;
         }
         switch (status.type()) {
-            case FileStatus.SYMLINK -> CLibrary.check(Libc.symlink(Libc.cString(entry.target()), path), "create a link");
+            case FileStatus.SYMLINK ->
+                CLibrary.check(Libc.symlink(Libc.cString(entry.target()), path), "create a link");
             case FileStatus.FIFO -> CLibrary.check(Libc.mkfifo(path, 0600), "create a FIFO");
             default -> write(entry);
         }

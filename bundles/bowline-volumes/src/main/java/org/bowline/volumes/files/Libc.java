@@ -2,17 +2,13 @@ package org.bowline.volumes.files;
 
 import static org.bowline.base.libc.CLibrary.callInt;
 import static org.bowline.base.libc.CLibrary.callLong;
-import com.sun.jna.Function;
+
 import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
 import com.sun.jna.Platform;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The Linux system calls that Java 17 lacks, for amd64 and arm64 with glibc 2.30 or later. Java cannot open a file

@@ -1,6 +1,5 @@
 package org.bowline.volumes.files;
 
-import org.bowline.base.libc.CLibrary;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.bowline.base.libc.CLibrary;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
 import org.jspecify.annotations.Nullable;

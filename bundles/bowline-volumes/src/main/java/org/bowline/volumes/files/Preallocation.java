@@ -1,11 +1,11 @@
 package org.bowline.volumes.files;
 
-import org.bowline.base.libc.CLibrary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import org.bowline.base.libc.CLibrary;
 import org.bowline.volumes.tree.FileStatus;
 import org.jspecify.annotations.Nullable;
 
