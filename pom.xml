@@ -79,15 +79,18 @@
     <version.jna>5.19.1</version.jna>
     <version.protobuf>4.33.6</version.protobuf>
     <version.zstd>1.5.7-28</version.zstd>
-    <!-- What bowline pack kubernetes downloads by default. containerd and etcd stay on the newest release lines that
-      Debian packages, because the tests run Debian's builds. -->
-    <version.kubernetes.etcd>3.5.26</version.kubernetes.etcd>
-    <version.kubernetes.containerd>1.7.33</version.kubernetes.containerd>
-    <version.kubernetes.runc>1.3.6</version.kubernetes.runc>
-    <version.kubernetes.cni>1.9.0</version.kubernetes.cni>
-    <version.kubernetes.helm>4.2.0</version.kubernetes.helm>
-    <version.kubernetes.coredns>1.12.1</version.kubernetes.coredns>
-    <version.kubernetes.pause>3.10.1</version.kubernetes.pause>
+    <!-- What Bowline knows about each minor version of Kubernetes: when upstream's support ends, whether Bowline's tests
+      run it, the component versions that bowline pack kubernetes downloads by default, and the flags that not all
+      versions have. The dates are from https://kubernetes.io/releases/; that of the newest row follows from the
+      support period of 14 months. etcd stays on 3.5, which is the newest line that the tests run. -->
+    <kubernetes.versions>
+      minor  end-of-life  tested  etcd    containerd  runc   cni    helm   coredns  pause   flags
+      1.33   2026-06-28   true    3.5.33  2.1.9       1.3.6  1.9.1  4.2.4  1.14.6   3.10.1  kubelet:--containerd={socket}
+      1.34   2026-10-27   true    3.5.33  2.1.9       1.3.6  1.9.1  4.2.4  1.14.6   3.10.1  kubelet:--containerd={socket}
+      1.35   2027-02-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.10.1  kubelet:--containerd={socket}
+      1.36   2027-06-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.10.2  kubelet:--containerd={socket}
+      1.37   2027-10-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.10.2
+    </kubernetes.versions>
     <version.preact>10.28.0</version.preact>
     <version.esbuild>0.28.2</version.esbuild>
     <version.typescript>5.9.3</version.typescript>

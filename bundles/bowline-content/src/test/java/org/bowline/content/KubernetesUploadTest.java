@@ -36,7 +36,7 @@ class KubernetesUploadTest extends ContentSiteFixture {
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put(
                 KubernetesManifest.FILE,
-                new KubernetesManifest("1.34.3", "amd64", "3.5.16", programs, PAUSE, DNS).toJson());
+                new KubernetesManifest("1.34.3", "amd64", Map.of("etcd", "3.5.16"), programs, PAUSE, DNS).toJson());
         programs.keySet().forEach(name -> files.put("bin/" + name, name.getBytes(UTF_8)));
         TestImages images = new TestImages();
         images.list(PAUSE, images.image("amd64", LAYER));

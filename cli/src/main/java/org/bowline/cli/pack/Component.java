@@ -1,12 +1,9 @@
 package org.bowline.cli.pack;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Properties;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.base.kubernetes.KubernetesMinor;
 
 /** A part of a Kubernetes bundle that is released separately from Kubernetes. */
 enum Component {
@@ -23,15 +20,10 @@ enum Component {
         return "--" + key() + "-version";
     }
 
-    /** Returns the default version, without a leading "v". The build copies it from the parent pom. */
-    String pinnedVersion() {
-        Properties versions = new Properties();
-        try (InputStream in = Objects.requireNonNull(Component.class.getResourceAsStream("versions.properties"))) {
-            versions.load(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Objects.requireNonNull(versions.getProperty(key()));
+    /** Returns the default version for a version of Kubernetes, without a leading "v". */
+    String defaultVersion(String kubernetes) {
+        return Objects.requireNonNull(
+                KubernetesMinor.nearest(kubernetes).components().get(key()));
     }
 
     /** Returns whether the text has the form of this component's versions. Some pause versions have two numbers. */
@@ -41,7 +33,8 @@ enum Component {
                         && KubernetesManifest.VERSION.matcher(text + ".0").matches());
     }
 
-    private String key() {
+    /** Returns the name in a bundle's manifest. */
+    String key() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

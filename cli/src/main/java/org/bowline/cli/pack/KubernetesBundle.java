@@ -13,12 +13,13 @@ import org.bowline.base.kubernetes.KubernetesManifest;
 /**
  * The content of a Kubernetes bundle before it is written. {@link KubernetesManifest} describes the format.
  *
+ * @param versions the versions that are known, which include that of etcd
  * @param programs the files by program name
  */
 record KubernetesBundle(
         String version,
         String architecture,
-        String etcdVersion,
+        Map<Component, String> versions,
         Map<String, Path> programs,
         ImageLayout images,
         String pauseImage,
@@ -31,7 +32,9 @@ record KubernetesBundle(
             Path file = program.getValue();
             listed.put(program.getKey(), new KubernetesManifest.Program(Files.size(file), Sha256.hex(file)));
         }
-        var manifest = new KubernetesManifest(version, architecture, etcdVersion, listed, pauseImage, dnsImage);
+        Map<String, String> byName = new HashMap<>();
+        versions.forEach((component, number) -> byName.put(component.key(), number));
+        var manifest = new KubernetesManifest(version, architecture, byName, listed, pauseImage, dnsImage);
         TarWriter tar = new TarWriter(out);
         tar.addFile(KubernetesManifest.FILE, manifest.toJson());
         for (String name : manifest.programs().keySet()) {

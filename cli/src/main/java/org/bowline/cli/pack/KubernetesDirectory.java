@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +31,12 @@ record KubernetesDirectory(Path directory, Workspace workspace, PrintStream log)
      */
     KubernetesBundle collect(String version, String architecture, Optional<String> etcdVersion) throws IOException {
         Map<String, Path> programs = programs(architecture);
+        Map<Component, String> versions = new EnumMap<>(Component.class);
         String etcd;
         if (LocalPrograms.canRun(architecture)) {
             reportedVersion("kubelet", "Kubernetes v", Optional.of(version));
             etcd = reportedVersion("etcd", "etcd Version: ", etcdVersion);
+            versions.putAll(otherVersions());
         } else {
             etcd = etcdVersion.orElseThrow(() -> CliException.usage(
                     "This machine cannot run etcd for linux/" + architecture + " to find out its version",
@@ -41,13 +44,38 @@ record KubernetesDirectory(Path directory, Workspace workspace, PrintStream log)
             log.println("Warning: this machine cannot run programs for linux/" + architecture
                     + ", so the versions of the kubelet and etcd are not checked.");
         }
+        versions.put(Component.ETCD, etcd);
         ImageLayout layout = new ImageLayout(workspace);
         ProgramImage images = new ProgramImage(workspace, layout, architecture);
         // Distributions package catatonit instead of the pause program. It needs an option to act as one.
         boolean catatonit = file(PAUSE).toRealPath().endsWith("catatonit");
         String pause = images.add(PAUSE, file(PAUSE), catatonit ? List.of("-P") : List.of());
         String dns = images.add(DNS, file(DNS), List.of());
-        return new KubernetesBundle(version, architecture, etcd, programs, layout, pause, dns);
+        return new KubernetesBundle(version, architecture, versions, programs, layout, pause, dns);
+    }
+
+    /** Returns the versions that the programs report. They only describe an upgrade, so a missing one is no error. */
+    private Map<Component, String> otherVersions() {
+        Map<Component, List<String>> commands = Map.of(
+                Component.CONTAINERD, List.of(file("containerd").toString(), "--version"),
+                Component.RUNC, List.of(file("runc").toString(), "--version"),
+                Component.CNI, List.of(file("bridge").toString()),
+                Component.HELM, List.of(file("helm").toString(), "version", "--short"),
+                Component.COREDNS, List.of(file(DNS).toString(), "-version"));
+        Map<Component, String> versions = new EnumMap<>(Component.class);
+        commands.forEach((component, command) -> {
+            try {
+                String output = LocalPrograms.output(workspace, command.toArray(String[]::new));
+                Matcher version = KubernetesManifest.VERSION.matcher(
+                        output.lines().findFirst().orElse(""));
+                if (version.find()) {
+                    versions.put(component, version.group());
+                }
+            } catch (IOException e) {
+                log.println("Warning: the version of " + component.key() + " is unknown: " + e.getMessage());
+            }
+        });
+        return versions;
     }
 
     private Path file(String name) {

@@ -15,6 +15,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.kubernetes.KubernetesManifest;
@@ -51,10 +53,11 @@ final class KubernetesReleases {
     /**
      * Downloads and verifies all programs and images. Blocks on the network.
      *
-     * @param chosen the versions that replace the pinned ones
+     * @param chosen the versions that replace the defaults
      */
     KubernetesBundle collect(String version, Map<Component, String> chosen) throws IOException {
-        Function<Component, String> versions = component -> chosen.getOrDefault(component, component.pinnedVersion());
+        Function<Component, String> versions =
+                component -> chosen.getOrDefault(component, component.defaultVersion(version));
         // Everything small comes first, so that a wrong version fails before the large downloads begin.
         List<Asset> assets = assets(version, versions);
         Map<Asset, String> hashes = new HashMap<>();
@@ -67,8 +70,8 @@ final class KubernetesReleases {
         for (Asset asset : assets) {
             download(asset, Objects.requireNonNull(hashes.get(asset)));
         }
-        return new KubernetesBundle(
-                version, architecture, versions.apply(Component.ETCD), programs, layout, pause, dns);
+        Map<Component, String> all = Stream.of(Component.values()).collect(Collectors.toMap(one -> one, versions));
+        return new KubernetesBundle(version, architecture, all, programs, layout, pause, dns);
     }
 
     private List<Asset> assets(String version, Function<Component, String> versions) {

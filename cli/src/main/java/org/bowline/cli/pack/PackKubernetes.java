@@ -6,19 +6,27 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.base.kubernetes.KubernetesMinor;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.jspecify.annotations.Nullable;
 
 /** {@code bowline pack kubernetes}: builds a Kubernetes bundle. */
 final class PackKubernetes {
-    private static final int OLDEST_MINOR = 33;
-    private static final int NEWEST_TESTED_MINOR = 34;
+    private static final int OLDEST_MINOR = KubernetesMinor.KNOWN.get(0).number();
+    private static final String EXAMPLE =
+            "1." + KubernetesMinor.KNOWN.get(KubernetesMinor.KNOWN.size() - 1).number() + ".0";
 
     private final CommandLine line;
     private final PrintStream log;
@@ -37,10 +45,6 @@ final class PackKubernetes {
     }
 
     static String help() {
-        StringBuilder options = new StringBuilder();
-        for (Component component : Component.values()) {
-            options.append("  %-24s Default: %s\n".formatted(component.option() + " V", component.pinnedVersion()));
-        }
         return """
             Usage: bowline pack kubernetes VERSION [OPTION...]
             Builds a Kubernetes bundle: one file with the programs and images that a cluster needs.
@@ -52,10 +56,28 @@ final class PackKubernetes {
               --from DIRECTORY         Download nothing, and take all programs from this directory,
                                        including coredns and pause, from which the images are built
 
-            The versions of the other components:
+            The versions of Kubernetes, with the default versions of the other components:
             %s
+            To choose another version of a component, use an option such as --etcd-version V.
             To download through a proxy, set HTTPS_PROXY, and NO_PROXY for exceptions.
-            """.formatted(OLDEST_MINOR, options);
+            """.formatted(OLDEST_MINOR, table());
+    }
+
+    private static String table() {
+        String format = "  %-10s  %-6s  %-18s" + "  %-10s".repeat(Component.values().length);
+        List<String> header = new ArrayList<>(List.of("KUBERNETES", "TESTED", "SUPPORTED UPSTREAM"));
+        Stream.of(Component.values()).map(Component::name).forEach(header::add);
+        List<String> lines = new ArrayList<>(List.of(format.formatted(header.toArray())));
+        for (KubernetesMinor minor : KubernetesMinor.KNOWN) {
+            String version = "1." + minor.number();
+            List<String> row =
+                    new ArrayList<>(List.of(version, minor.tested() ? "yes" : "no", "until " + minor.endOfLife()));
+            Stream.of(Component.values())
+                    .map(one -> one.defaultVersion(version))
+                    .forEach(row::add);
+            lines.add(format.formatted(row.toArray()));
+        }
+        return lines.stream().map(String::stripTrailing).collect(Collectors.joining("\n"));
     }
 
     void run(PrintStream out) throws IOException {
@@ -73,7 +95,7 @@ final class PackKubernetes {
             workspace.publish(target, bundle::writeTo);
             out.printf(
                     "Packed Kubernetes %s for %s with etcd %s into %s (%d MiB).%n",
-                    version, architecture, bundle.etcdVersion(), target, Files.size(target) >> 20);
+                    version, architecture, bundle.versions().get(Component.ETCD), target, Files.size(target) >> 20);
         }
         out.println("Upload it on the Content page of a leader, or with: bowline content:add " + target);
     }
@@ -103,7 +125,7 @@ final class PackKubernetes {
             if (component.option().equals(argument)) {
                 String version = line.value(argument).replaceFirst("^v", "");
                 if (!component.isVersion(version)) {
-                    throw line.usageError(argument + " needs a version such as " + component.pinnedVersion());
+                    throw line.usageError(argument + " needs a version such as " + component.defaultVersion(EXAMPLE));
                 }
                 versions.put(component, version);
                 return;
@@ -131,16 +153,14 @@ final class PackKubernetes {
         if (!KubernetesManifest.VERSION.matcher(version).matches()) {
             throw CliException.usage(
                     "\"" + version + "\" is not a Kubernetes version",
-                    "Specify all three numbers, such as 1." + NEWEST_TESTED_MINOR + ".0. " + KubernetesReleases.LIST);
+                    "Specify all three numbers, such as " + EXAMPLE + ". " + KubernetesReleases.LIST);
         }
-        int minor = Integer.parseInt(version.split("\\.", -1)[1]);
-        if (!version.startsWith("1.") || minor < OLDEST_MINOR) {
+        if (!version.startsWith("1.") || KubernetesMinor.numberOf(version) < OLDEST_MINOR) {
             throw CliException.usage(
                     "Kubernetes " + version + " is not supported", "Use 1." + OLDEST_MINOR + " or a later 1.x version");
         }
-        if (minor > NEWEST_TESTED_MINOR) {
-            log.println("Warning: Bowline was tested with Kubernetes up to 1." + NEWEST_TESTED_MINOR + ". Try "
-                    + version + " on a test cluster first.");
+        for (String warning : KubernetesMinor.warnings(version, LocalDate.now(ZoneOffset.UTC))) {
+            log.println("Warning: " + warning + ".");
         }
     }
 }

@@ -31,7 +31,7 @@ class PackReleasesTest extends PackFixture {
     private final ReleaseMirror mirror = new ReleaseMirror();
 
     PackReleasesTest() throws IOException {
-        mirror.publish("1.34.3", Component.ETCD.pinnedVersion(), "amd64");
+        mirror.publish("1.34.3", Component.ETCD.defaultVersion("1.34.3"), "amd64");
     }
 
     @AfterEach
@@ -50,14 +50,14 @@ class PackReleasesTest extends PackFixture {
         byte[] bundle = pack(mirrored("1.34.3"));
 
         KubernetesManifest manifest = manifest(bundle);
-        assertThat(manifest.etcdVersion()).isEqualTo(Component.ETCD.pinnedVersion());
+        assertThat(manifest.etcdVersion()).isEqualTo(Component.ETCD.defaultVersion("1.34.3"));
         assertThat(manifest.programs()).containsKeys("etcdutl", "ctr").doesNotContainKeys("dhcp", "stress");
         Map<String, byte[]> entries = entries(bundle);
         for (String name : manifest.programs().keySet()) {
             assertThat(entries.get("bin/" + name)).isEqualTo(program(name, "amd64"));
         }
         assertThat(image(bundle, manifest.pauseImage()).layer()).isEqualTo(ReleaseMirror.layer("pause", "amd64"));
-        assertThat(log.toString(UTF_8)).doesNotContain("Warning");
+        assertThat(log.toString(UTF_8)).doesNotContain("was tested");
         assertThat(pack(mirrored("v1.34.3"))).isEqualTo(bundle);
     }
 
@@ -73,7 +73,7 @@ class PackReleasesTest extends PackFixture {
         assertThat(manifest.dnsImage()).endsWith("-arm64");
         assertThat(image(bundle, manifest.dnsImage()).layer())
                 .isEqualTo(ReleaseMirror.layer("coredns/coredns", "arm64"));
-        assertThat(log.toString(UTF_8)).contains("Warning");
+        assertThat(log.toString(UTF_8)).contains("not with 1.99");
     }
 
     @Test

@@ -112,23 +112,23 @@ final class ReleaseMirror implements AutoCloseable {
         String base = github("etcd-io/etcd", etcd);
         put(base + folder + ".tar.gz", base + "SHA256SUMS", tgz(arch, folder + "/", "etcd", "etcdctl", "etcdutl"));
 
-        String version = Component.CONTAINERD.pinnedVersion();
+        String version = Component.CONTAINERD.defaultVersion(kubernetes);
         String path = github("containerd/containerd", version) + "containerd-static-" + version + "-linux-" + arch
                 + ".tar.gz";
         put(path, path + ".sha256sum", tgz(arch, "bin/", "containerd", "containerd-shim-runc-v2", "ctr", "stress"));
 
-        base = github("opencontainers/runc", Component.RUNC.pinnedVersion());
+        base = github("opencontainers/runc", Component.RUNC.defaultVersion(kubernetes));
         put(base + "runc." + arch, base + "runc.sha256sum", program("runc", arch));
 
-        version = Component.CNI.pinnedVersion();
+        version = Component.CNI.defaultVersion(kubernetes);
         path = github("containernetworking/plugins", version) + "cni-plugins-linux-" + arch + "-v" + version + ".tgz";
         put(path, path + ".sha256", tgz(arch, "./", "bridge", "dhcp", "host-local", "loopback"));
 
-        path = "/get.helm.sh/helm-v" + Component.HELM.pinnedVersion() + "-linux-" + arch + ".tar.gz";
+        path = "/get.helm.sh/helm-v" + Component.HELM.defaultVersion(kubernetes) + "-linux-" + arch + ".tar.gz";
         put(path, path + ".sha256sum", tgz(arch, "linux-" + arch + "/", "helm"));
 
-        putImage("pause", Component.PAUSE.pinnedVersion(), "s390x", "amd64", "arm64");
-        putImage("coredns/coredns", "v" + Component.COREDNS.pinnedVersion(), "amd64", "arm64");
+        putImage("pause", Component.PAUSE.defaultVersion(kubernetes), "s390x", "amd64", "arm64");
+        putImage("coredns/coredns", "v" + Component.COREDNS.defaultVersion(kubernetes), "amd64", "arm64");
     }
 
     private static String github(String repository, String version) {

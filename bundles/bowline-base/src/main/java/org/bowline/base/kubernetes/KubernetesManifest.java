@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,7 +26,8 @@ import org.bowline.base.json.StrictJson;
  *
  * @param version the Kubernetes version without a leading "v", such as {@code 1.34.3}
  * @param architecture one of {@link #ARCHITECTURES}
- * @param etcdVersion the version of the etcd program, such as {@code 3.5.16}
+ * @param versions the versions of the other components as far as they are known, by their names in
+ *     {@link KubernetesMinor#components}. That of etcd is always present, and has three numbers
  * @param programs the programs, sorted by name; each name is a safe file name
  * @param pauseImage the full name and tag of the pod sandbox image
  * @param dnsImage the full name and tag of the CoreDNS image, whose entrypoint is CoreDNS
@@ -33,7 +35,7 @@ import org.bowline.base.json.StrictJson;
 public record KubernetesManifest(
         String version,
         String architecture,
-        String etcdVersion,
+        Map<String, String> versions,
         Map<String, Program> programs,
         String pauseImage,
         String dnsImage) {
@@ -72,6 +74,7 @@ public record KubernetesManifest(
     public static final Pattern VERSION = Pattern.compile("(0|[1-9][0-9]{0,3})(\\.(0|[1-9][0-9]{0,3})){2}");
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+    private static final Pattern COMPONENT_VERSION = Pattern.compile("[0-9]{1,4}(\\.[0-9]{1,4}){1,2}");
     private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
 
     /** Excludes quotes and white space, because image names are written into configuration files. */
@@ -98,7 +101,12 @@ public record KubernetesManifest(
     /** @throws IllegalArgumentException if a value is invalid or a required program is missing */
     public KubernetesManifest {
         require(VERSION, "Kubernetes version", version);
-        require(VERSION, "etcd version", etcdVersion);
+        require(VERSION, "etcd version", String.valueOf(versions.get("etcd")));
+        versions.forEach((name, number) -> {
+            require(NAME, "component name", name);
+            require(COMPONENT_VERSION, "version of " + name, String.valueOf(number));
+        });
+        versions = Collections.unmodifiableMap(new TreeMap<>(versions));
         require(IMAGE, "image name", pauseImage);
         require(IMAGE, "image name", dnsImage);
         if (!ARCHITECTURES.contains(architecture)) {
@@ -113,6 +121,11 @@ public record KubernetesManifest(
             throw new IllegalArgumentException("required programs are missing: " + String.join(", ", missing));
         }
         programs = Collections.unmodifiableMap(sorted);
+    }
+
+    /** Returns the version of the etcd program, such as {@code 3.5.16}. */
+    public String etcdVersion() {
+        return Objects.requireNonNull(versions.get("etcd"));
     }
 
     private static void require(Pattern pattern, String what, String value) {

@@ -28,7 +28,12 @@ class KubernetesManifestTest {
         KubernetesManifest.REQUIRED.forEach(
                 name -> programs.put(name, new Program(name.length(), Sha256.hex(name.getBytes(UTF_8)))));
         manifest = new KubernetesManifest(
-                "1.34.3", "amd64", "3.5.16", programs, "registry.k8s.io/pause:3.10", "example.com/dns/coredns:v1");
+                "1.34.3",
+                "amd64",
+                Map.of("etcd", "3.5.16"),
+                programs,
+                "registry.k8s.io/pause:3.10",
+                "example.com/dns/coredns:v1");
         files.put(KubernetesManifest.FILE, manifest.toJson());
         KubernetesManifest.REQUIRED.forEach(name -> files.put("bin/" + name, name.getBytes(UTF_8)));
         files.put("oci-layout", "{}".getBytes(UTF_8));

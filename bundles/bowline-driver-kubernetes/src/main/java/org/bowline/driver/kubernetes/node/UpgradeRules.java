@@ -13,6 +13,8 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 final class UpgradeRules {
     private static final Duration BROKEN_AFTER = Duration.ofSeconds(30); // longer than an election or a slow disk
 
+    private static final int ETCD_3_5 = 3005; // see minor
+
     /** What a node does about its running etcd during an upgrade. */
     enum EtcdReplacement {
         WAIT_FOR_ETCD,
@@ -38,6 +40,13 @@ final class UpgradeRules {
         }
         if (step > 0 && !pending.isEmpty()) {
             return Optional.of("Finish or roll back the previous upgrade first");
+        }
+        if (minor(from.etcdVersion()) == ETCD_3_5
+                && minor(to.etcdVersion()) > ETCD_3_5
+                && patch(from.etcdVersion()) < 26) {
+            return Optional.of(
+                    "etcd %s must first be upgraded to 3.5.26 or later, which removes stale members from its data"
+                            .formatted(from.etcdVersion()));
         }
         // etcd converts its data as soon as all members run the new version.
         return problem("Kubernetes", from.version(), to.version(), !pending.isEmpty())
@@ -84,8 +93,12 @@ final class UpgradeRules {
     }
 
     /** Returns a number that increases by one with each minor version, such as 1034 for 1.34.3. */
-    private static int minor(String version) {
+    static int minor(String version) {
         String[] parts = version.split("\\.");
         return Integer.parseInt(parts[0]) * 1000 + Integer.parseInt(parts[1]);
+    }
+
+    private static int patch(String version) {
+        return Integer.parseInt(version.substring(version.lastIndexOf('.') + 1));
     }
 }

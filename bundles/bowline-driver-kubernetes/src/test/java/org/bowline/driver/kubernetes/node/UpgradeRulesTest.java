@@ -6,7 +6,9 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
@@ -23,7 +25,7 @@ class UpgradeRulesTest {
         return new KubernetesManifest(
                 version,
                 "amd64",
-                etcd,
+                Map.of("etcd", etcd),
                 KubernetesManifest.REQUIRED.stream().collect(Collectors.toMap(name -> name, name -> program)),
                 "registry.k8s.io/pause:1",
                 "registry.k8s.io/coredns:1");
@@ -32,7 +34,7 @@ class UpgradeRulesTest {
     @ParameterizedTest
     @CsvSource({
         // Kubernetes, etcd, workers first, unfinished, allowed
-        "1.35.0, 3.6.0, false, false, true",
+        "1.35.0, 3.5.9, false, false, true",
         "1.34.1, 3.5.1, false, false, true",
         "1.34.9, 3.5.9, true, false, true",
         "1.35.0, 3.5.9, true, false, false",
@@ -88,6 +90,39 @@ class UpgradeRulesTest {
         List<NodeRole> pending = List.of(NodeRole.WORKER);
 
         assertThat(UpgradeRules.problem(bundle("1.34.4", "3.5.9"), bundle("1.34.3", "3.5.9"), false, pending))
+                .isEmpty();
+    }
+
+    @Test
+    void etcdLeavesItsFifthMinorVersionOnlyFromALatePatch() {
+        KubernetesManifest next = bundle("1.34.3", "3.6.5");
+
+        assertThat(UpgradeRules.problem(bundle("1.34.3", "3.5.25"), next, false, List.of())
+                        .orElseThrow())
+                .contains("3.5.26");
+        assertThat(UpgradeRules.problem(bundle("1.34.3", "3.5.26"), next, false, List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void thePlanNamesEachComponentAndWhatCannotBeUndone() {
+        KubernetesManifest from = bundle("1.34.3", "3.4.23");
+        Map<String, KubernetesManifest.Program> programs = new HashMap<>(from.programs());
+        programs.put("containerd", new KubernetesManifest.Program(2, "1".repeat(64)));
+        KubernetesManifest to = new KubernetesManifest(
+                "1.34.3", "amd64", Map.of("etcd", "3.5.16"), programs, from.pauseImage(), from.dnsImage());
+
+        assertThat(new BundleChange(from, to).components())
+                .isEqualTo("It changes containerd to another build, etcd from 3.4.23 to 3.5.16");
+        assertThat(new BundleChange(from, to).warnings())
+                .singleElement()
+                .asString()
+                .contains("cannot return to 3.4.23");
+        assertThat(new BundleChange(from, bundle("1.35.0", "3.4.23")).warnings())
+                .singleElement()
+                .asString()
+                .contains("cannot return to 1.34.3");
+        assertThat(new BundleChange(from, bundle("1.34.4", "3.4.24")).warnings())
                 .isEmpty();
     }
 }
