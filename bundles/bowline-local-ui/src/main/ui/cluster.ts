@@ -44,3 +44,8 @@ export const STATE_WORDS: Record<ClusterState, string> = {
 /** Whether the node acts as a leader: it is a control-plane node and is not being removed. */
 export const leads = (node: ClusterNode) =>
   node.role === 'control-plane' && node.state !== 'leaving';
+
+/** Names the state of a cluster that has a problem. */
+export function degradedWord(cluster: ClusterDetails): string {
+  return cluster.health?.state === 'down' ? 'Down' : 'Degraded';
+}

@@ -1,4 +1,4 @@
-import { leads, STATE_WORDS } from '../cluster';
+import { degradedWord, leads, STATE_WORDS } from '../cluster';
 import { many } from '../format';
 import { Chip, type Tone } from '../parts/Chip';
 import type { IconName } from '../parts/Icon';
@@ -21,7 +21,7 @@ export function ClusterTile({ state }: { state: State }) {
   const leading = cluster.nodes.filter(leads).length;
   const failing = cluster.nodes.filter((node) => node.state === 'failed' || node.state === 'away');
   const [tone, icon, text]: [Tone, IconName, string] = cluster.degraded
-    ? ['bad', 'alert', 'Degraded']
+    ? ['bad', 'alert', degradedWord(cluster)]
     : failing.length > 0
       ? ['bad', 'alert', `${failing.length} not running`]
       : cluster.state !== 'running'

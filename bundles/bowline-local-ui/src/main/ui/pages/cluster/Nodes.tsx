@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
+import { degradedWord, STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
 import { since } from '../../format';
 import { Bar, Chip } from '../../parts/Chip';
 import { Table } from '../../parts/Table';
@@ -28,7 +28,7 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
           <Chip
             tone={bad ? 'bad' : changing ? 'busy' : 'good'}
             icon={bad ? 'alert' : changing ? 'sync' : 'check'}
-            text={cluster.degraded ? 'Degraded' : STATE_WORDS[cluster.state]}
+            text={cluster.degraded ? degradedWord(cluster) : STATE_WORDS[cluster.state]}
           />
         </h2>
         {cluster.degraded && <p>{cluster.degraded}.</p>}

@@ -24,8 +24,25 @@ export function withDefaults(parameters: ClusterParameter[], given: Values): Val
   return values;
 }
 
-/** A text field or a checkbox for each parameter. */
+/** A field for each parameter. The advanced ones are collapsed unless one of them is in use. */
 export function ParameterFields({ parameters, values, onValues }: FieldsProps) {
+  const advanced = parameters.filter((one) => one.advanced);
+  const [inUse] = useState(() => advanced.some((one) => values[one.name] !== one.defaultValue));
+  return (
+    <>
+      <Fields parameters={parameters.filter((one) => !one.advanced)} values={values} onValues={onValues} />
+      {advanced.length > 0 && (
+        <details open={inUse}>
+          <summary>Advanced settings, for admins</summary>
+          <Fields parameters={advanced} values={values} onValues={onValues} />
+        </details>
+      )}
+    </>
+  );
+}
+
+/** A text field or a checkbox for each parameter. */
+function Fields({ parameters, values, onValues }: FieldsProps) {
   const set = (name: string, value: string) => onValues({ ...values, [name]: value });
   return (
     <>
@@ -55,6 +72,7 @@ export function Settings({ clusters, cluster }: { clusters: Clusters; cluster: C
   const state = useStore();
   const parameters = cluster.parameterDefinitions;
   if (parameters.length === 0) return null;
+  const listed = parameters.filter((one) => !one.advanced || cluster.parameters[one.name]);
   const change = parameters.some((one) => one.changeable) && (
     <DialogButton
       reason={missingRoleToRun(state, cluster) ?? clusters.cannotChange}
@@ -66,7 +84,7 @@ export function Settings({ clusters, cluster }: { clusters: Clusters; cluster: C
   return (
     <Card title="Settings" actions={change}>
       <dl class="facts">
-        {parameters.map((one) => (
+        {listed.map((one) => (
           <Fact name={one.label}>{shown(one, cluster.parameters[one.name])}</Fact>
         ))}
       </dl>

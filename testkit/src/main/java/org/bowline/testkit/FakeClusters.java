@@ -43,7 +43,8 @@ public final class FakeClusters implements Clusters {
     /** The parameters of {@link #PROVIDER}. */
     public static final List<ClusterParameter> PARAMETERS = List.of(
             new ClusterParameter("range", "Address range", "The addresses to assign.", false, "10.1.0.0/16", false),
-            new ClusterParameter("verbose", "Verbose log", "Logs every request.", true, "false", true));
+            new ClusterParameter("verbose", "Verbose log", "Logs every request.", true, "false", true),
+            new ClusterParameter("flags", "Flags", "For experts.", false, "", true, true));
 
     private static final Digest BROKEN = new Digest("sha256:" + "0e".repeat(32));
 
@@ -196,7 +197,8 @@ public final class FakeClusters implements Clusters {
                 nodes,
                 change.parameters(),
                 change.content().isPresent() ? PARAMETERS : List.of(),
-                true);
+                true,
+                Optional.empty());
     }
 
     private static ClusterView.Node node(HostId host, NodeRole role) {
@@ -235,7 +237,8 @@ public final class FakeClusters implements Clusters {
                 nodes,
                 was.parameters(),
                 was.parameterDefinitions(),
-                was.hasCredentials());
+                was.hasCredentials(),
+                was.health());
     }
 
     private static ClusterView.Node with(ClusterView.Node was, NodeState state, String reason) {

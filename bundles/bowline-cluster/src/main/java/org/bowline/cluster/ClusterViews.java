@@ -73,7 +73,8 @@ record ClusterViews(
                 choices.parameters(cluster.provider().driver()),
                 drivers.find(cluster.provider().driver())
                         .filter(RoleDriver::hasCredentials)
-                        .isPresent());
+                        .isPresent(),
+                hosts.health(cluster));
     }
 
     private static ClusterView.State state(Cluster cluster, List<ClusterView.Node> nodes) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.cluster.Placement;
@@ -29,6 +30,7 @@ final class FakeDriver implements RoleDriver {
     volatile List<ClusterParameter> parameters = List.of();
     volatile boolean hasStorage;
     volatile Optional<Reason> problem = Optional.empty();
+    volatile Optional<ClusterHealth> clusterHealth = Optional.empty();
     volatile Runnable onReconcile = () -> {};
     volatile boolean inOrder = true;
     volatile boolean slow;
@@ -130,5 +132,10 @@ final class FakeDriver implements RoleDriver {
             throw new IOException("cannot expel " + node.name());
         }
         calls.add("expel " + node.name());
+    }
+
+    @Override
+    public Optional<ClusterHealth> clusterHealth() {
+        return clusterHealth;
     }
 }

@@ -142,6 +142,20 @@ class ClusterTest {
     }
 
     @Test
+    void anAdvancedParameterRequiresAnAdmin() throws Exception {
+        String create = PROGRAMS.replace("\"name\"", "\"parameters\":{\"flags\":\"%s\"},\"name\"");
+        assertThat(refused("deployer", "POST", "/cluster", create.formatted("--v")))
+                .isEqualTo("forbidden");
+        assertThat(api.send("deployer", "POST", "/cluster", create.formatted(""))
+                        .statusCode())
+                .isLessThan(300);
+        String change = "{\"parameters\":{\"flags\":\"--v\"}}";
+
+        assertThat(refused("deployer", "PATCH", "/cluster", change)).isEqualTo("forbidden");
+        assertThat(api.send("admin", "PATCH", "/cluster", change).statusCode()).isEqualTo(202);
+    }
+
+    @Test
     void logsUseACursorAndCredentialsRequireADeployer() throws Exception {
         String node = "/cluster/nodes/" + FakeClusters.ALPHA;
         var first = TestApi.json(api.get("operator", node + "/logs?lines=2"));

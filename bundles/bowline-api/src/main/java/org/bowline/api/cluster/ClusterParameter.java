@@ -10,9 +10,22 @@ package org.bowline.api.cluster;
  * @param flag whether the value is {@code true} or {@code false}; otherwise it is text, which may be empty
  * @param defaultValue the value of a new cluster if the user does not specify one
  * @param changeable whether the value can be changed after the cluster has been created
+ * @param advanced whether the parameter is for experts. Setting it requires the admin role, and forms hide it at first
  */
 public record ClusterParameter(
-        String name, String label, String hint, boolean flag, String defaultValue, boolean changeable) {
+        String name,
+        String label,
+        String hint,
+        boolean flag,
+        String defaultValue,
+        boolean changeable,
+        boolean advanced) {
     /** The maximum length of a value, in characters. Values are stored with every update of the cluster. */
     public static final int MAX_LENGTH = 256;
+
+    /** Creates a parameter that is not advanced. */
+    public ClusterParameter(
+            String name, String label, String hint, boolean flag, String defaultValue, boolean changeable) {
+        this(name, label, hint, flag, defaultValue, changeable, false);
+    }
 }

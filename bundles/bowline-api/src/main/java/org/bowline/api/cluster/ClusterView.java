@@ -56,6 +56,7 @@ public record ClusterView(
      * @param parameters the value of each parameter by name
      * @param parameterDefinitions the driver's parameters; empty while the driver is unavailable on this host
      * @param hasCredentials whether the driver offers {@linkplain Clusters#credentials credentials}
+     * @param health the driver's assessment; empty if it has none, or no reachable node reports it
      */
     public record Details(
             String id,
@@ -71,7 +72,8 @@ public record ClusterView(
             List<Node> nodes,
             Map<String, String> parameters,
             List<ClusterParameter> parameterDefinitions,
-            boolean hasCredentials) {
+            boolean hasCredentials,
+            Optional<ClusterHealth> health) {
         private static final int MAX_NAMED_NODES = 3;
 
         public Details {
@@ -81,12 +83,17 @@ public record ClusterView(
         }
 
         /**
-         * Returns why a running cluster is degraded, such as {@code b is unreachable}. Unreachable and failed nodes are
-         * named first, because they usually cause the problems that other nodes report. Empty if every node is healthy
-         * or the state is not {@link State#RUNNING}.
+         * Returns why a running cluster is degraded, such as {@code b is unreachable}. This is the driver's root cause
+         * if it has one. Otherwise, unreachable and failed nodes are named first, because they usually cause the
+         * problems that other nodes report. Empty if every node is healthy or the state is not {@link State#RUNNING}.
          */
         @JsonProperty
         public Optional<String> degraded() {
+            Optional<String> cause = health.map(ClusterHealth::reason).filter(reason -> !reason.isEmpty());
+            return state == State.RUNNING ? cause.or(this::nodeProblems) : Optional.empty();
+        }
+
+        private Optional<String> nodeProblems() {
             List<String> problems = Stream.of(
                             describe(NodeState.AWAY, " is unreachable"),
                             describe(NodeState.FAILED, " has failed"),
@@ -94,7 +101,7 @@ public record ClusterView(
                             describe(NodeState.RUNNING, " reports a problem"))
                     .flatMap(List::stream)
                     .toList();
-            if (state != State.RUNNING || problems.isEmpty()) {
+            if (problems.isEmpty()) {
                 return Optional.empty();
             }
             int shown = Math.min(problems.size(), MAX_NAMED_NODES);

@@ -111,6 +111,16 @@ public interface RoleDriver {
     Optional<Reason> health();
 
     /**
+     * Returns the health of the whole cluster, or empty if this host cannot tell. It is called after each
+     * {@link #reconcile}, is shown on all hosts, and never makes this host unhealthy. Must not block.
+     *
+     * @since 4.0
+     */
+    default Optional<ClusterHealth> clusterHealth() {
+        return Optional.empty();
+    }
+
+    /**
      * Returns the log output of the role's programs on this host, without waiting for new output.
      *
      * @param component the program whose output to return; empty for the default. The name is untrusted

@@ -14,6 +14,7 @@ import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
@@ -220,7 +221,7 @@ public final class RoleReconciler {
             LOG.debug("The cluster role is not running yet", e);
             next = RoleState.failed(String.valueOf(e.getMessage()), "The agent will retry automatically.");
         }
-        report(now, next);
+        report(now, next, driver.clusterHealth());
     }
 
     /**
@@ -299,6 +300,11 @@ public final class RoleReconciler {
     }
 
     private void report(AssignedRole role, RoleState next) {
+        report(role, next, Optional.empty());
+    }
+
+    private void report(AssignedRole role, RoleState next, Optional<ClusterHealth> health) {
+        ClusterHealthReport.publish(presence, role.cluster(), health);
         presence.publish(
                 RoleReport.KEY,
                 new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading()).bytes());

@@ -1,11 +1,16 @@
 package org.bowline.cluster.leader;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterHealth;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.PresenceReport;
+import org.bowline.cluster.host.ClusterHealthReport;
 import org.bowline.cluster.host.RoleReport;
 
 /** A snapshot of the status that each host reports. */
@@ -46,5 +51,15 @@ public record RoleReports(HostId self, Map<HostId, PresenceReport> reports) {
         return report(host)
                 .filter(report -> report.is(cluster, RoleState.State.RUNNING))
                 .isPresent();
+    }
+
+    /** Returns the health according to this host, or else to the first reachable control-plane node that reports it. */
+    public Optional<ClusterHealth> health(Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE && reachable(node.host()))
+                .sorted(Comparator.comparing(node -> !node.host().equals(self)))
+                .flatMap(node -> Stream.ofNullable(reports.get(node.host())))
+                .flatMap(report -> ClusterHealthReport.read(report, cluster.id()).stream())
+                .findFirst();
     }
 }

@@ -83,7 +83,7 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         List<Change> changes = new ArrayList<>();
         for (ClusterParameter parameter :
                 driver(next).map(RoleDriver::parameters).orElse(List.of())) {
-            String old = before.get(parameter.name());
+            String old = before.getOrDefault(parameter.name(), parameter.advanced() ? parameter.defaultValue() : null);
             String value = next.parameters().get(parameter.name());
             if (value != null && !value.equals(old)) {
                 String what =

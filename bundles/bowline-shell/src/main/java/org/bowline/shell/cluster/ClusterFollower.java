@@ -84,11 +84,12 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
                         node.reason().isEmpty() ? "" : ": " + node.reason()));
     }
 
-    /** Returns the exit code for this view: 9 if a node is unreachable or has failed. */
+    /** Returns the exit code for this view: 9 if a node is unreachable, has failed or reports a problem. */
     static int exitCode(ClusterView view) {
         boolean healthy = view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
-                .allMatch(node -> node.state() == NodeState.RUNNING || isChanging(node));
+                .allMatch(node ->
+                        (node.state() == NodeState.RUNNING && node.reason().isEmpty()) || isChanging(node));
         return healthy ? BowlineCommand.OK : BowlineCommand.PARTIAL_FAILURE;
     }
 

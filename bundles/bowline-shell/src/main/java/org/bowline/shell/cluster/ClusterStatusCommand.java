@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Candidate;
 import org.bowline.api.cluster.ClusterView.Node;
@@ -28,8 +29,8 @@ import org.bowline.spi.shell.UsageException;
 @Command(
         scope = "cluster",
         name = "status",
-        description = "Shows the cluster's nodes and the available hosts. Exits with code 9 if a node is unreachable"
-                + " or has failed.")
+        description = "Shows the cluster's nodes and the available hosts. Exits with code 9 if the cluster or a node"
+                + " has a problem.")
 public final class ClusterStatusCommand extends ListingCommand {
     /** A node of the cluster, or a host that could become one. */
     private record Row(
@@ -60,7 +61,14 @@ public final class ClusterStatusCommand extends ListingCommand {
             printSummary(out, view);
         }
         table(out, view);
-        return waited == OK ? ClusterFollower.exitCode(view) : waited;
+        if (waited != OK) {
+            return waited;
+        }
+        boolean unhealthy = view.cluster().stream()
+                .filter(cluster -> cluster.degraded().isPresent())
+                .flatMap(cluster -> cluster.health().stream())
+                .anyMatch(health -> health.state() != ClusterHealth.State.HEALTHY);
+        return unhealthy ? PARTIAL_FAILURE : ClusterFollower.exitCode(view);
     }
 
     private static void printSummary(CommandOutput out, ClusterView view) {
@@ -73,11 +81,14 @@ public final class ClusterStatusCommand extends ListingCommand {
 
     private static void printSummary(CommandOutput out, ClusterView.Details cluster) {
         boolean running = cluster.state() == ClusterView.State.RUNNING;
+        boolean down = cluster.health()
+                .filter(health -> health.state() == ClusterHealth.State.DOWN)
+                .isPresent();
         out.line(
                 "%s: %s, %s, since %s",
                 cluster.name(),
                 cluster.degraded()
-                        .map(cause -> ColouredText.state("degraded (" + cause + ")", false, false))
+                        .map(cause -> ColouredText.state((down ? "down (" : "degraded (") + cause + ")", false, false))
                         .orElse(ColouredText.state(
                                 cluster.state(), running, cluster.state() != ClusterView.State.UPGRADE_STOPPED)),
                 cluster.provider(),
@@ -94,6 +105,7 @@ public final class ClusterStatusCommand extends ListingCommand {
             out.line(
                     "Parameters: %s",
                     cluster.parameters().entrySet().stream()
+                            .filter(entry -> !entry.getValue().isEmpty())
                             .map(entry -> entry.getKey() + "=" + entry.getValue())
                             .collect(Collectors.joining(" ")));
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
@@ -14,8 +15,9 @@ import org.bowline.api.identity.HostId;
  * Checks whether a cluster change needs a higher role than its route requires.
  *
  * <p>Every control-plane node is a leader, and an admin on a leader can create admins for the whole group. Changing the
- * set of leaders therefore requires the admin role. If the cluster runs programs, all other changes except restarts
- * require the deployer role, because they install code, distribute the cluster's secret or erase data.
+ * set of leaders therefore requires the admin role, and so does changing an advanced parameter. If the cluster runs
+ * programs, all other changes except restarts require the deployer role, because they install code, distribute the
+ * cluster's secret or erase data.
  */
 public final class ClusterRoles {
     /** The only driver that starts no programs. */
@@ -27,6 +29,8 @@ public final class ClusterRoles {
     public static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
         if (changesLeaders(change, view)) {
             require(role, Role.ADMIN, "Changing which hosts lead the group");
+        } else if (changesAdvancedParameters(change, view)) {
+            require(role, Role.ADMIN, "Changing an advanced parameter");
         } else if (changesPrograms(change, view)) {
             require(role, Role.DEPLOYER, "Changing a cluster that runs programs");
         }
@@ -63,6 +67,26 @@ public final class ClusterRoles {
             return leaders.contains(replace.node());
         }
         return change instanceof ClusterChange.Delete && leaders.size() > 1;
+    }
+
+    private static boolean changesAdvancedParameters(ClusterChange change, ClusterView view) {
+        if (change instanceof ClusterChange.Create create) {
+            return view.providers().stream()
+                    .filter(provider -> provider.driver().equals(create.driver()))
+                    .anyMatch(provider -> changesAdvanced(provider.parameters(), Map.of(), create.parameters()));
+        }
+        return change instanceof ClusterChange.Configure configure
+                && view.cluster().stream()
+                        .anyMatch(cluster -> changesAdvanced(
+                                cluster.parameterDefinitions(), cluster.parameters(), configure.parameters()));
+    }
+
+    private static boolean changesAdvanced(
+            List<ClusterParameter> definitions, Map<String, String> current, Map<String, String> requested) {
+        return definitions.stream().filter(ClusterParameter::advanced).anyMatch(parameter -> {
+            String before = current.getOrDefault(parameter.name(), parameter.defaultValue());
+            return !requested.getOrDefault(parameter.name(), before).strip().equals(before);
+        });
     }
 
     private static long controlPlaneSize(Map<HostId, NodeRole> nodes) {
