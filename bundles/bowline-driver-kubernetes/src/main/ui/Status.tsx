@@ -2,10 +2,8 @@ import {
   Card,
   Chip,
   DialogButton,
-  Link,
   Loading,
   LogDialog,
-  many,
   Notice,
   ProblemNotice,
   sentence,
@@ -21,6 +19,7 @@ import type {
   KubernetesStatusNode as Node,
   KubernetesStatusWorkload as Workload,
 } from 'rest';
+import { CheckDialog, CHECKS } from './Check';
 import { isForming } from './cluster';
 import { RecoverDialog } from './Recovery';
 
@@ -56,6 +55,7 @@ type Shade = (tone: Tone) => Tone;
 export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails; controlPlane: boolean }) {
   const { status, failed, stale } = useStatus<Status>('/kubernetes');
   const notAdmin = useRole('admin');
+  const notDeployer = useRole('deployer');
   const forming = isForming(cluster);
   const shade: Shade = (tone) => (stale ? 'calm' : forming && ['bad', 'warn'].includes(tone) ? 'busy' : tone);
   const [tone, text]: [Tone, string] = forming
@@ -66,6 +66,11 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
   const actions = (
     <>
       <Chip tone={tone} text={text} />
+      {controlPlane && !forming && (
+        <DialogButton icon="check" reason={notDeployer} dialog={(close) => <CheckDialog onClose={close} />}>
+          Check
+        </DialogButton>
+      )}
       {controlPlane && !forming && (
         <DialogButton
           kind={status?.quorumLost ? 'danger' : 'quiet'}
@@ -87,7 +92,7 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
       {status && !forming && <Problems status={status} />}
       {status && <Facts status={status} stale={stale} />}
       {status && (
-        <Table label="Kubernetes nodes" columns={['Node', 'Condition', 'Version', 'etcd', 'Components']}>
+        <Table label="Kubernetes nodes" columns={['Node', 'Condition', 'Version', 'etcd', 'Network', 'Components']}>
           {status.nodes.map((node) => (
             <NodeRow key={node.host} node={node} shade={shade} />
           ))}
@@ -149,6 +154,9 @@ function NodeRow({ node, shade }: { node: Node; shade: Shade }) {
       <td data-label="etcd">
         {node.role === 'worker' ? 'Not a member' : <Chip tone={shade(etcdTone)} text={etcdText} />}
       </td>
+      <td data-label="Network">
+        <Network checks={node.checks} shade={shade} />
+      </td>
       <td data-label="Components">
         <div style={{ display: 'flex', flexWrap: 'wrap' }}>
           {node.components.map(({ name, state }) => (
@@ -174,6 +182,13 @@ function NodeRow({ node, shade }: { node: Node; shade: Shade }) {
   );
 }
 
+function Network({ checks, shade }: { checks: Node['checks']; shade: Shade }) {
+  const failed = checks.filter((one) => one.state === 'failed').map((one) => CHECKS[one.name]);
+  if (failed.length > 0) return <Chip tone={shade('bad')} text={`Failed: ${failed.join(', ')}`} />;
+  if (checks.some((one) => one.state === 'unknown')) return <Chip tone="calm" text="Unknown" />;
+  return <Chip tone={shade('good')} text="Works" />;
+}
+
 const isDown = ({ ready, desired }: Workload) => ready === 0 && desired > 0;
 
 function readiness(workload: Workload): Tone {
@@ -196,27 +211,5 @@ function Workloads({ workloads, shade }: { workloads: Workload[]; shade: Shade }
         </tr>
       ))}
     </Table>
-  );
-}
-
-/** Shows the root cause and the applications that are down. Shows nothing while Kubernetes is known to be healthy. */
-export function Summary() {
-  const { status, failed, stale } = useStatus<Status>('/kubernetes');
-  const link = <Link href="/cluster">Open the Cluster page</Link>;
-  if (stale) {
-    return (
-      <Card title="Kubernetes" actions={link}>
-        <Notice kind="warn">The state of Kubernetes is unknown. {failed && sentence(failed.detail)}</Notice>
-      </Card>
-    );
-  }
-  if (!status?.problems.length) return null;
-  const down = status.workloads.filter(isDown).map((one) => one.name);
-  const others = status.problems.length - 1;
-  return (
-    <Card title={`Kubernetes is ${status.health}`} hint={others > 0 && many(others, 'more problem')} actions={link}>
-      <Problem status={status} index={0} />
-      {down.length > 0 && <Notice kind="bad">These applications are down: {down.join(', ')}.</Notice>}
-    </Card>
   );
 }

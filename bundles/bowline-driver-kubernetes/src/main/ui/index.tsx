@@ -2,7 +2,7 @@ import { Card, useRole, type Extension } from 'bowline';
 import { AccessCard } from './Access';
 import { isForming, useKubernetes } from './cluster';
 import { SnapshotsCard } from './Recovery';
-import { StatusCard, Summary } from './Status';
+import { StatusCard } from './Status';
 
 function ClusterCards() {
   const { cluster, role } = useKubernetes();
@@ -23,15 +23,11 @@ function ClusterCards() {
   );
 }
 
-function OverviewCard() {
-  const { cluster, role } = useKubernetes();
-  return cluster && role && !isForming(cluster) ? <Summary key={cluster.id} /> : null;
-}
-
 const HELP = {
   doc: 'kubernetes',
   commands: {
     'kubernetes:status': 'Show the problems, nodes and workloads of Kubernetes',
+    'cluster:check': 'Test the network and a volume on each node',
     'kubernetes:kubeconfig-create': 'Create a kubeconfig for kubectl and Helm',
     'kubernetes:snapshots': 'List the etcd snapshots on this node',
     'kubernetes:recover': 'Recover from a lost quorum, or restore a snapshot',
@@ -39,15 +35,14 @@ const HELP = {
 };
 
 export default {
-  cards: [
-    { page: '/cluster', order: 10, component: ClusterCards, help: HELP },
-    { page: '/', order: 10, component: OverviewCard },
-  ],
+  cards: [{ page: '/cluster', order: 10, component: ClusterCards, help: HELP }],
   auditTitles: {
+    'kubernetes.check': 'Check of the cluster',
     'kubernetes.kubeconfig-create': 'Kubeconfig created',
     'kubernetes.kubeconfig-revoke': 'Kubeconfig revoked',
     'kubernetes.recover': 'Kubernetes recovery',
     'kubernetes.recover-cancel': 'Cancellation of a Kubernetes recovery',
+    'kubernetes.repair': 'Automatic repair',
     'kubernetes.snapshot': 'etcd snapshot',
   },
 } satisfies Extension;

@@ -6,7 +6,7 @@ record Cause(Rank rank, String reason, String fix) {
     enum Rank {
         HOST,
         CANNOT_START,
-        DNS,
+        NETWORK,
         CRASH,
         STARTING
     }

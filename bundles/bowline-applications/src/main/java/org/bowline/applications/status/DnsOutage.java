@@ -27,7 +27,7 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
         }
         boolean everywhere = nodes.stream().allMatch(node -> node.lost() || affected.contains(node));
         boolean outage = everywhere || !hosting(objects.pods().all(), affected).isEmpty();
-        return Optional.of(new Finding("cluster/dns", reason(affected), "/cluster", outage));
+        return Optional.of(new Finding("kubernetes", reason(affected), "/cluster", outage));
     }
 
     /** Returns the problem of the application that has these pods. */
@@ -37,7 +37,7 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
             return Optional.empty();
         }
         Reason reason = reason(affected);
-        return Optional.of(new Cause(Cause.Rank.DNS, reason.detail(), reason.fix()));
+        return Optional.of(new Cause(Cause.Rank.NETWORK, reason.detail(), reason.fix()));
     }
 
     private List<Node> withoutDns() {

@@ -21,6 +21,8 @@ import org.bowline.applications.state.Application.Finished;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.status.Cause.Rank;
 import org.bowline.applications.values.Redactor;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.NetworkProblem;
+import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +59,9 @@ record StatusBuilder(
                 assessments.stream().map(Assessment::workload).toList();
         Stream<Cause> ofWorkloads = assessments.stream().flatMap(one -> one.causes().stream());
         Stream<Cause> ofServices = services.stream().flatMap(one -> one.problem().stream());
-        Stream<Cause> ofDns = new DnsOutage(cluster.objects(), cluster.nodes()).cause(pods).stream();
-        Stream<Cause> ofCluster = Stream.concat(ofWorkloads, Stream.concat(ofServices, ofDns));
+        Optional<Cause> ofDns = new DnsOutage(cluster.objects(), cluster.nodes()).cause(pods);
+        Stream<Cause> ofNetwork = ofDns.isPresent() ? ofDns.stream() : networkProblems(pods);
+        Stream<Cause> ofCluster = Stream.concat(ofWorkloads, Stream.concat(ofServices, ofNetwork));
         List<Reason> problems =
                 problems(Stream.concat(ofData.stream(), ofCluster).toList());
         return new ApplicationStatus(
@@ -85,6 +88,27 @@ record StatusBuilder(
                 workloads,
                 pods.stream().map(PodState::view).toList(),
                 volumes());
+    }
+
+    /** Returns the failed network checks that affect the application's pods or its published Services. */
+    private Stream<Cause> networkProblems(List<PodState> pods) {
+        Set<String> ownServices = current.rendered().ofKind("Service").stream()
+                .map(service -> service.namespace() + "/" + service.name())
+                .collect(Collectors.toSet());
+        boolean published = services().stream()
+                .anyMatch(service -> !service.links(cluster.nodes()).isEmpty());
+        List<Cause> causes = new ArrayList<>();
+        for (Node node : cluster.nodes()) {
+            boolean usesNode = published
+                    || pods.stream()
+                            .anyMatch(pod ->
+                                    node.name().equals(pod.pod().getSpec().getNodeName()));
+            node.networkProblem()
+                    .filter(problem -> problem.service().isEmpty() ? usesNode : ownServices.contains(problem.service()))
+                    .map(NetworkProblem::reason)
+                    .ifPresent(reason -> causes.add(new Cause(Rank.NETWORK, reason.detail(), reason.fix())));
+        }
+        return causes.stream();
     }
 
     private Health health(List<Workload> workloads, List<Reason> problems) {

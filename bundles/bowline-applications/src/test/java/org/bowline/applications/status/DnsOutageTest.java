@@ -12,12 +12,16 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DnsOutageTest {
     private static final String READY = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
@@ -102,5 +106,20 @@ class DnsOutageTest {
 
         assertThat(status().health()).isEqualTo(Health.DOWN);
         assertThat(status().problems().toString()).containsSubsequence("c is unreachable", "DNS", "exited");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, '', DEGRADED", "b, '', HEALTHY", "a, other/web, HEALTHY"})
+    void aFailedNetworkCheckAffectsThePodsOfItsNode(String name, String service, Health health) {
+        dns("a", READY);
+        dns("b", READY);
+        pod("shop", "web", "a", READY);
+        var problem = new KubernetesAccess.NetworkProblem(new Reason("A firewall blocks pods", ""), service);
+
+        nodes.replaceAll(node -> node.name().equals(name)
+                ? new Node(name, HOST, name, "192.0.2.1", false, true, true, false, Optional.of(problem))
+                : node);
+
+        assertThat(status().health()).isEqualTo(health);
     }
 }

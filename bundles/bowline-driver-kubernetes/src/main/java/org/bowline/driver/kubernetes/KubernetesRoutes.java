@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.operation.Operation;
+import org.bowline.driver.kubernetes.check.CheckResult;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.recovery.Recoveries;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
@@ -40,6 +41,14 @@ public final class KubernetesRoutes implements Routes {
                 Route.of("GET", "/kubernetes", Role.VIEWER, exchange -> exchange.respond(kubernetes.status()))
                         .describedAs("Shows the nodes, components, workloads and problems of the Kubernetes cluster.")
                         .returns(KubernetesStatus.class),
+                Route.of(
+                                "POST",
+                                "/kubernetes/check",
+                                Role.DEPLOYER,
+                                exchange -> exchange.respond(kubernetes.check(exchange.actor())))
+                        .describedAs(
+                                "Checks the network and a test volume on each node. Responds when all checks have ended.")
+                        .returns(CheckResult.class),
                 Route.of(
                                 "GET",
                                 "/kubernetes/kubeconfigs",

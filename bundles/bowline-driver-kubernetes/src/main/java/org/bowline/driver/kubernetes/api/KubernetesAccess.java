@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.HostId;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -70,6 +71,8 @@ public interface KubernetesAccess {
      * @param lost whether neither the host's agent nor its kernel responds
      * @param servesApi whether the node is reachable and its API server is running
      * @param runsWorkloads whether ordinary pods can be scheduled on the node
+     * @param maintenance whether an admin is having the host rebooted, so that it is expected to return
+     * @param networkProblem the first of the node's network checks that has failed
      */
     record Node(
             String name,
@@ -78,5 +81,26 @@ public interface KubernetesAccess {
             String address,
             boolean lost,
             boolean servesApi,
-            boolean runsWorkloads) {}
+            boolean runsWorkloads,
+            boolean maintenance,
+            Optional<NetworkProblem> networkProblem) {
+        /** Creates a node that is not under maintenance, and has no network problem. */
+        public Node(
+                String name,
+                HostId host,
+                String hostName,
+                String address,
+                boolean lost,
+                boolean servesApi,
+                boolean runsWorkloads) {
+            this(name, host, hostName, address, lost, servesApi, runsWorkloads, false, Optional.empty());
+        }
+    }
+
+    /**
+     * A path that does not work for the pods or the users of a node.
+     *
+     * @param service the {@code namespace/name} of the only Service that is affected; empty if all may be
+     */
+    record NetworkProblem(Reason reason, String service) {}
 }

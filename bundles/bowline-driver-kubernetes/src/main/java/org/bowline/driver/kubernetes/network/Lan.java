@@ -48,6 +48,15 @@ public record Lan(String device, Subnet subnet, int mtu) {
                 .toList();
     }
 
+    /** Returns the MAC address in the kernel's ARP cache, or empty if no machine has answered for the address. */
+    public static Optional<String> neighbour(String address) throws IOException {
+        return Files.readAllLines(Path.of("/proc/net/arp")).stream()
+                .map(line -> line.split("\\s+"))
+                .filter(row -> row[0].equals(address) && row[2].equals("0x2")) // ATF_COM
+                .map(row -> row[3])
+                .findFirst();
+    }
+
     /** The kernel prints addresses in host byte order, which is little-endian on amd64 and arm64. */
     private static long number(String hex) {
         return Integer.toUnsignedLong(Integer.reverseBytes(Integer.parseUnsignedInt(hex, 16)));

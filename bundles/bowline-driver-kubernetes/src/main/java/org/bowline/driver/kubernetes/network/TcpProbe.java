@@ -1,21 +1,22 @@
 package org.bowline.driver.kubernetes.network;
 
-import java.nio.channels.Selector;
-import java.util.List;
-import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.channels.SelectionKey;
-import java.util.concurrent.TimeUnit;
-import java.net.InetSocketAddress;
-import java.net.ConnectException;
-import java.time.Duration;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
 /** Opens TCP connections at the same time, and closes them without sending anything. Thread-safe. */
 public final class TcpProbe {
     /** The outcome of one attempt. */
@@ -35,8 +36,7 @@ public final class TcpProbe {
     }
 
     /** @param dscp the Differentiated Services code point of the packets, by which nftables can recognise them */
-    public static List<Result> connect(List<InetSocketAddress> targets, Duration timeout, int dscp)
-            throws IOException {
+    public static List<Result> connect(List<InetSocketAddress> targets, Duration timeout, int dscp) throws IOException {
         if (targets.isEmpty()) {
             return List.of();
         }

@@ -8,12 +8,14 @@ import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.Kubernetes;
 import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
+import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.recovery.Recoveries;
@@ -72,6 +74,7 @@ public final class KubernetesCommands {
                 .column("version", Node::version)
                 .column("etcd", node -> node.role() == NodeRole.WORKER ? "" : node.etcd())
                 .wide("pods", Node::podSubnet)
+                .column("network", ShowStatus::network)
                 .column("components", ShowStatus::components);
 
         @Override
@@ -84,7 +87,7 @@ public final class KubernetesCommands {
             if (isHumanReadable()) {
                 printWorkloads(out, status);
             }
-            return status.health() == KubernetesStatus.Health.HEALTHY ? OK : PARTIAL_FAILURE;
+            return status.health() == ClusterHealth.State.HEALTHY ? OK : PARTIAL_FAILURE;
         }
 
         private static void printSummary(CommandOutput out, KubernetesStatus status) {
@@ -110,7 +113,7 @@ public final class KubernetesCommands {
 
         private static void printWorkloads(CommandOutput out, KubernetesStatus status) {
             out.line("");
-            if (status.health() == KubernetesStatus.Health.DOWN) {
+            if (status.health() == ClusterHealth.State.DOWN) {
                 out.line("Workloads: unknown");
                 return;
             }
@@ -120,6 +123,19 @@ public final class KubernetesCommands {
             int all = status.workloads().size();
             out.line("Workloads: %d of %d are ready", all - unready.size(), all);
             unready.forEach(one -> out.line("- %s %s: %d/%d", one.kind(), one.name(), one.ready(), one.desired()));
+        }
+
+        private static String network(Node node) {
+            String failed = node.checks().stream()
+                    .filter(check -> check.state() == CheckReport.State.FAILED)
+                    .map(check -> CommandOutput.text(check.name()))
+                    .collect(Collectors.joining(", "));
+            if (!failed.isEmpty()) {
+                return "failed: " + failed;
+            }
+            return node.checks().stream().anyMatch(check -> check.state() == CheckReport.State.UNKNOWN)
+                    ? "unknown"
+                    : "works";
         }
 
         /** Names only the components that are not running, to keep the row short. */

@@ -1,10 +1,12 @@
 package org.bowline.driver.kubernetes.status;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
+import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     cache, the health is {@code down}
  */
 public record KubernetesStatus(
-        Health health,
+        ClusterHealth.State health,
         List<Reason> problems,
         String api,
         String virtualIp,
@@ -33,16 +35,10 @@ public record KubernetesStatus(
         boolean quorumLost,
         @Nullable Long ageSeconds) {
 
-    /** The overall state. */
-    public enum Health {
-        @JsonProperty("healthy")
-        HEALTHY,
-        /** The API works, but there are problems. */
-        @JsonProperty("degraded")
-        DEGRADED,
-        /** The API is unavailable. Pods that are already running may still be serving. */
-        @JsonProperty("down")
-        DOWN
+    /** Returns the health with its root cause. */
+    public ClusterHealth summary() {
+        return new ClusterHealth(
+                health, problems.stream().map(Reason::detail).findFirst().orElse(""));
     }
 
     /**
@@ -64,7 +60,18 @@ public record KubernetesStatus(
             String version,
             String podSubnet,
             EtcdState etcd,
-            List<Component> components) {}
+            List<Component> components,
+            List<Check> checks) {}
+
+    /** The last result of one of a node's network checks. */
+    public record Check(CheckReport.Check name, CheckReport.State state) {
+        /** Returns all checks of a report, in their order. */
+        public static List<Check> listOf(CheckReport report) {
+            return Stream.of(CheckReport.Check.values())
+                    .map(check -> new Check(check, report.state(check)))
+                    .toList();
+        }
+    }
 
     /** @param name the program name, which is also the name of its log */
     public record Component(String name, ComponentState state) {}

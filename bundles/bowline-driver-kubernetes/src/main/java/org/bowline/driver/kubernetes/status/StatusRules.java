@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,17 +13,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.ClusterHealth;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.node.Daemons;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.SiteCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,23 +124,22 @@ public final class StatusRules {
     private KubernetesStatus status(Optional<Reason> apiProblem, @Nullable Long ageSeconds) {
         Optional<String> holder =
                 reports.virtualIpHolders(spec).stream().findFirst().map(hosts::hostName);
+        List<String> lost = hosts.lost().stream().map(Peer::name).toList();
         List<KubernetesStatus.Workload> workloads =
-                objects.map(WorkloadRules::list).orElse(List.of());
+                objects.map(state -> WorkloadRules.list(state, lost)).orElse(List.of());
 
         List<Reason> problems = new ArrayList<>(hostProblems());
         apiProblem.ifPresent(problems::add);
-        if (holder.isEmpty()) {
-            spec.config().virtualIp().map(StatusRules::noHolder).ifPresent(problems::add);
-        }
+        problems.addAll(networkProblems());
         objects.ifPresent(state -> {
             problems.addAll(detachedClaims());
             problems.addAll(WorkloadRules.problems(workloads, state));
         });
 
-        KubernetesStatus.Health ifAvailable =
-                problems.isEmpty() ? KubernetesStatus.Health.HEALTHY : KubernetesStatus.Health.DEGRADED;
+        ClusterHealth.State ifAvailable =
+                problems.isEmpty() ? ClusterHealth.State.HEALTHY : ClusterHealth.State.DEGRADED;
         return new KubernetesStatus(
-                apiProblem.isPresent() ? KubernetesStatus.Health.DOWN : ifAvailable,
+                apiProblem.isPresent() ? ClusterHealth.State.DOWN : ifAvailable,
                 problems,
                 spec.isControlPlane() ? spec.publicApi() : "",
                 spec.config().virtualIp().orElse(""),
@@ -143,6 +148,41 @@ public final class StatusRules {
                 workloads,
                 hosts.quorumLost(),
                 ageSeconds);
+    }
+
+    /**
+     * Returns the site's problem according to the nodes' reports alone, which are the same on all hosts. The
+     * applications module reports the workloads.
+     */
+    public static Optional<SiteCheck.Finding> siteProblem(ClusterHosts hosts) {
+        StatusRules rules = new StatusRules(hosts, Optional.empty(), Map.of());
+        List<Peer> nodes = hosts.spec().controlPlane();
+        boolean noApi =
+                nodes.stream().noneMatch(node -> hosts.reports().of(node).servesApi());
+        List<Reason> outages = new ArrayList<>(rules.networkProblems());
+        if (noApi) {
+            outages.addAll(0, rules.hostProblems());
+            outages.add(apiUnavailable("no node has a working API server"));
+        }
+        if (!outages.isEmpty()) {
+            return Optional.of(new SiteCheck.Finding("kubernetes", outages.get(0), "/cluster", true));
+        }
+        boolean refusesChanges =
+                nodes.stream().anyMatch(node -> hosts.reports().of(node).etcd() == EtcdState.ALARM);
+        return rules.hostProblems().stream()
+                .findFirst()
+                .map(first -> new SiteCheck.Finding("kubernetes", first, "/cluster", false, refusesChanges));
+    }
+
+    /** A node whose own pods fail comes first, because the others cannot reach them either. */
+    private List<Reason> networkProblems() {
+        List<Reason> problems = new ArrayList<>();
+        spec.nodes().stream()
+                .map(reports::checksOf)
+                .sorted(Comparator.comparing(checks -> !checks.ownFault()))
+                .forEach(checks -> checks.failure().ifPresent(problems::add));
+        missingHolder(hosts).ifPresent(problems::add);
+        return problems.stream().distinct().toList(); // all nodes report the same problem of a Service
     }
 
     private List<Reason> hostProblems() {
@@ -188,6 +228,12 @@ public final class StatusRules {
     private List<Reason> nodeProblems(Peer node) {
         String hostName = hosts.hostName(node);
         NodeReports.Report report = reports.of(node);
+        if (node.role() == NodeRole.CONTROL_PLANE && report.etcd() == EtcdState.ALARM) { // components fail as a result
+            return List.of(
+                    new Reason(
+                            "etcd on " + hostName + " has raised an alarm and refuses changes",
+                            "Bowline compacts a full database within minutes. If the alarm returns, delete objects, or set a larger --quota-backend-bytes in the parameter etcd-flags."));
+        }
         Optional<String> broken = Daemons.namesFor(node.role()).stream()
                 .filter(daemon -> !report.runs(daemon))
                 .findFirst();
@@ -198,24 +244,41 @@ public final class StatusRules {
                             .formatted(broken.orElse("kubelet"), hostName)));
         }
         List<Reason> problems = new ArrayList<>();
-        if (report.etcd() == EtcdState.ALARM) {
+        CheckReport checks = reports.checksOf(node);
+        if (!checks.complete() && checks.failure().isEmpty()) {
             problems.add(new Reason(
-                    "etcd on " + hostName + " has raised an alarm and refuses changes",
-                    "Its database is usually full. Restore a snapshot, or see the maintenance guide of etcd."));
+                    "The network of " + hostName + " has not been checked yet",
+                    "If that takes more than a minute, read the agent's log on " + hostName + "."));
         }
+        reports.flagsOf(node, spec.config().flags())
+                .filter(flags -> flags.stage() == FlagReport.Stage.REVERTED)
+                .ifPresent(flags -> problems.add(new Reason(
+                        "The new flags were reverted on " + hostName + ", and no further node tries them: "
+                                + flags.cause(),
+                        FlagReport.FIX)));
         if (objects.isPresent() && !readiness(node, report).equals("Ready")) {
             problems.add(new Reason(
                     "The node " + node.name() + " is not Ready",
                     "If it does not recover, run: bowline kubectl describe node " + node.name()));
         }
         for (String pressure : List.of("DiskPressure", "MemoryPressure")) {
-            if (condition(node, pressure).equals("True")) {
+            if (objects.isPresent() && condition(node, pressure).equals("True")) {
                 problems.add(new Reason(
                         "The node " + node.name() + " reports " + pressure + " and is evicting pods",
                         "Free resources on " + hostName + "."));
             }
         }
         return problems;
+    }
+
+    /** Returns the problem if the cluster has a virtual IP that no node holds. */
+    public static Optional<Reason> missingHolder(ClusterHosts hosts) {
+        return hosts.spec()
+                .config()
+                .virtualIp()
+                .filter(address ->
+                        hosts.reports().virtualIpHolders(hosts.spec()).isEmpty())
+                .map(StatusRules::noHolder);
     }
 
     private static Reason noHolder(String virtualIp) {
@@ -260,7 +323,8 @@ public final class StatusRules {
                 version,
                 spec.config().podSubnet(node).toString(),
                 report.etcd(),
-                components);
+                components,
+                KubernetesStatus.Check.listOf(reports.checksOf(node)));
     }
 
     /** Each node checks its own lease, so that the renewals do not pass through the cache and wake its readers. */

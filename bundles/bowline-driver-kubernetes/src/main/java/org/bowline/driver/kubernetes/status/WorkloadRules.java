@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.status;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -16,36 +17,61 @@ import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the state of the workloads and of their Services. */
-final class WorkloadRules {
-    private WorkloadRules() {}
+public final class WorkloadRules {
+    private final ClusterState state;
+    private final List<String> lost; // node names
 
-    /** Lists StatefulSets first, because a database that is down usually causes the other problems. */
-    static List<Workload> list(ClusterState state) {
+    private WorkloadRules(ClusterState state, List<String> lost) {
+        this.state = state;
+        this.lost = lost;
+    }
+
+    /**
+     * Lists StatefulSets first, because a database that is down usually causes the other problems.
+     *
+     * @param lost the names of the nodes whose pods do not count, although a workload's status may still include them
+     */
+    public static List<Workload> list(ClusterState state, List<String> lost) {
+        WorkloadRules rules = new WorkloadRules(state, lost);
         List<Workload> workloads = new ArrayList<>();
         for (StatefulSet set : state.statefulSets().all()) {
-            workloads.add(workload(
-                    set, set.getStatus().getReadyReplicas(), set.getSpec().getReplicas()));
+            int ready = rules.countReady(
+                    set, set.getSpec().getSelector(), set.getStatus().getReadyReplicas());
+            workloads.add(workload(set, ready, set.getSpec().getReplicas()));
         }
-        for (Deployment deployment : state.deployments().all()) {
-            workloads.add(workload(
-                    deployment,
-                    deployment.getStatus().getReadyReplicas(),
-                    deployment.getSpec().getReplicas()));
+        for (Deployment set : state.deployments().all()) {
+            int ready = rules.countReady(
+                    set, set.getSpec().getSelector(), set.getStatus().getReadyReplicas());
+            workloads.add(workload(set, ready, set.getSpec().getReplicas()));
         }
         for (DaemonSet set : state.daemonSets().all()) {
-            workloads.add(workload(
-                    set, set.getStatus().getNumberReady(), set.getStatus().getDesiredNumberScheduled()));
+            int ready = rules.countReady(
+                    set, set.getSpec().getSelector(), set.getStatus().getNumberReady());
+            workloads.add(workload(set, ready, set.getStatus().getDesiredNumberScheduled()));
         }
         return workloads;
     }
 
-    /** Kubernetes omits a count that is zero. */
-    private static Workload workload(HasMetadata object, @Nullable Integer ready, @Nullable Integer desired) {
+    /**
+     * Only the controller manager updates the reported count, and it may have been on a lost host. So while a host is
+     * lost, the pods are counted too. Kubernetes omits a count that is zero.
+     */
+    private int countReady(HasMetadata workload, LabelSelector selector, @Nullable Integer reported) {
+        int count = Objects.requireNonNullElse(reported, 0);
+        if (lost.isEmpty()) {
+            return count;
+        }
+        long ready = state.pods().in(workload.getMetadata().getNamespace()).stream()
+                .filter(pod -> KubernetesObjects.hasLabels(pod, selector.getMatchLabels()))
+                .filter(pod -> KubernetesObjects.isReady(pod)
+                        && !lost.contains(pod.getSpec().getNodeName()))
+                .count();
+        return (int) Math.min(count, ready);
+    }
+
+    private static Workload workload(HasMetadata object, int ready, @Nullable Integer desired) {
         return new Workload(
-                object.getKind(),
-                KubernetesObjects.fullName(object),
-                Objects.requireNonNullElse(ready, 0),
-                Objects.requireNonNullElse(desired, 0));
+                object.getKind(), KubernetesObjects.fullName(object), ready, Objects.requireNonNullElse(desired, 0));
     }
 
     static List<Reason> problems(List<Workload> workloads, ClusterState state) {

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
-import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,13 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.model.TestObjects;
-import org.bowline.driver.kubernetes.status.KubernetesStatus.Health;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.junit.jupiter.api.Test;
@@ -65,15 +64,7 @@ class StatusRulesTest {
     }
 
     private void addDeployment(String name, int ready, int desired) {
-        objects.add(new DeploymentBuilder()
-                .withMetadata(TestObjects.named(name))
-                .withNewSpec()
-                .withReplicas(desired)
-                .endSpec()
-                .withNewStatus()
-                .withReadyReplicas(ready)
-                .endStatus()
-                .build());
+        objects.add(TestObjects.deployment(name, ready, desired));
     }
 
     @Test
@@ -81,7 +72,7 @@ class StatusRulesTest {
         KubernetesStatus status = StatusRules.evaluate(
                 cluster.seenFrom(FIRST), Optional.empty(), Optional.of(new CacheOverflow("too many pods")));
 
-        assertThat(status.health()).isEqualTo(Health.DOWN);
+        assertThat(status.health()).isEqualTo(ClusterHealth.State.DOWN);
         assertThat(status.problems().get(0).detail()).contains("size limit", "too many pods");
         assertThat(status.problems().get(0).fix()).contains("bowline kubectl");
     }
@@ -95,7 +86,7 @@ class StatusRulesTest {
         KubernetesStatus status = status();
 
         assertThat(status.problems()).isEmpty();
-        assertThat(status.health()).isEqualTo(Health.HEALTHY);
+        assertThat(status.health()).isEqualTo(ClusterHealth.State.HEALTHY);
         assertThat(status.api()).isEqualTo("https://192.0.2.100:6443");
         assertThat(status.virtualIpHolder()).isEqualTo("host-a");
         assertThat(status.nodes())
@@ -112,7 +103,7 @@ class StatusRulesTest {
 
         KubernetesStatus status = status(Duration.ofMinutes(5));
 
-        assertThat(status.health()).isEqualTo(Health.DOWN);
+        assertThat(status.health()).isEqualTo(ClusterHealth.State.DOWN);
         assertThat(status.ageSeconds()).isEqualTo(300);
         assertThat(status.problems()).hasSize(1);
         assertThat(status.workloads()).isEmpty();
@@ -124,7 +115,7 @@ class StatusRulesTest {
         for (Peer self : List.of(FIRST, WORKER)) {
             assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), Optional.empty())
                             .health())
-                    .isEqualTo(Health.DOWN);
+                    .isEqualTo(ClusterHealth.State.DOWN);
         }
     }
 
@@ -132,7 +123,7 @@ class StatusRulesTest {
     void aFailedApiServerCountsBeforeTheCacheIsStale() throws IOException {
         cluster.report(FIRST, EtcdState.LEADER, "kube-apiserver");
 
-        assertThat(status().health()).isEqualTo(Health.DOWN);
+        assertThat(status().health()).isEqualTo(ClusterHealth.State.DOWN);
         assertThat(status().problems().get(0).fix()).contains("--component kube-apiserver host-a");
     }
 
@@ -142,10 +133,11 @@ class StatusRulesTest {
         addClaim("moved", FIRST);
         objects.add(TestObjects.volume("pv-old", "moved", WORKER));
         objects.add(TestObjects.volume("pv-earlier", "earlier", WORKER));
-        addDeployment("web", 1, 2);
+        addDeployment("web", 2, 2); // the controller manager has not noticed the loss
+        objects.addAll(List.of(TestObjects.replica("web", 1, FIRST), TestObjects.replica("web", 2, WORKER)));
         cluster.powerOff(WORKER);
 
-        assertThat(status().health()).isEqualTo(Health.DEGRADED);
+        assertThat(status().health()).isEqualTo(ClusterHealth.State.DEGRADED);
         assertThat(problems()).hasSize(2);
         assertThat(problems().get(0)).contains("host-c", "default/db").doesNotContain("moved", "earlier");
         assertThat(problems().get(1)).contains("default/web is degraded: 1 of 2");
@@ -165,7 +157,7 @@ class StatusRulesTest {
         cluster.report(SECOND, EtcdState.NO_QUORUM);
         cluster.powerOff(THIRD);
         assertThat(status().quorumLost()).as("during an election").isFalse();
-        assertThat(status().health()).isEqualTo(Health.DOWN);
+        assertThat(status().health()).isEqualTo(ClusterHealth.State.DOWN);
 
         cluster.powerOff(SECOND);
         assertThat(problems().get(2)).contains("only 1 of its 3");
@@ -305,6 +297,8 @@ class StatusRulesTest {
     void allKindsOfWorkloadsAndPortConflictsAreReported() throws IOException {
         objects.add(new DaemonSetBuilder()
                 .withMetadata(TestObjects.named("dns"))
+                .withNewSpec()
+                .endSpec()
                 .withNewStatus()
                 .withNumberReady(3)
                 .withDesiredNumberScheduled(4)

@@ -12,7 +12,7 @@ final class CachedFields {
     private static final String LAST_APPLIED =
             "kubectl.kubernetes.io/last-applied-configuration"; // can contain secrets
     private static final Set<String> BULKY_IN_SPEC = Set.of("template", "affinity", "tolerations", "hostAliases");
-    private static final Set<String> KEPT_IN_CONTAINER = Set.of("name", "image");
+    private static final Set<String> KEPT_IN_CONTAINER = Set.of("name", "image", "ports");
     private static final Set<String> KEPT_IN_VOLUME = Set.of("name", "persistentVolumeClaim", "ephemeral");
 
     private CachedFields() {}

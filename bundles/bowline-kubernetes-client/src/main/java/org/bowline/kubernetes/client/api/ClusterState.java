@@ -25,7 +25,7 @@ import java.util.Objects;
  *
  * <p>The objects are incomplete, so patch them instead of writing them back. They lack their managed fields, kubectl's
  * last applied configuration, and annotations of more than 1024 characters. Workloads lack their pod template. A pod's
- * spec has only its node, its claims, and the names and images of its containers.
+ * spec has only its node, its claims, and the names, images and ports of its containers.
  *
  * <p>Immutable and thread-safe. No method blocks.
  */

@@ -1,0 +1,108 @@
+package org.bowline.driver.kubernetes.check;
+
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.check.CheckTargets.Endpoint;
+import org.bowline.driver.kubernetes.check.CheckTargets.PublishedPort;
+import org.bowline.driver.kubernetes.check.CheckTargets.PublishedService;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.controller.LoadBalancers;
+import org.bowline.driver.kubernetes.model.Subnet;
+import org.bowline.kubernetes.client.api.ClusterState;
+
+/** Selects the {@link CheckTargets}. Workers never load this class, which needs the Kubernetes client. */
+public final class TargetRules {
+    /** A Service with the value {@code false} gets no connections from the checks. */
+    static final String ANNOTATION = "bowline.io/check";
+
+    private static final int MAX_SERVICES = 100;
+    private static final int MAX_PORTS = 4; // of one Service
+
+    private TargetRules() {}
+
+    /** @param lost the nodes whose pods do not count as ready */
+    public static CheckTargets select(ClusterState state, List<Peer> lost) {
+        Map<String, String> dnsPods = new TreeMap<>();
+        for (Pod pod : readyPods(state, "kube-system", Map.of("k8s-app", "kube-dns"), lost)) {
+            dnsPods.put(pod.getSpec().getNodeName(), pod.getStatus().getPodIP());
+        }
+        List<PublishedService> services = state.services().all().stream()
+                .filter(TargetRules::canBeChecked)
+                .map(service -> describe(service, state, lost))
+                .filter(service -> !service.ports().isEmpty())
+                .limit(MAX_SERVICES)
+                .toList();
+        return new CheckTargets(dnsPods, services);
+    }
+
+    /** Excludes the Services that may refuse a connection from some nodes although they work. */
+    private static boolean canBeChecked(Service service) {
+        ServiceSpec spec = service.getSpec();
+        return ("LoadBalancer".equals(spec.getType()) || "NodePort".equals(spec.getType()))
+                && !"false".equals(service.getMetadata().getAnnotations().get(ANNOTATION))
+                && !spec.getSelector().isEmpty()
+                && !"Local".equals(spec.getExternalTrafficPolicy())
+                && spec.getLoadBalancerSourceRanges().isEmpty()
+                && !Boolean.TRUE.equals(spec.getPublishNotReadyAddresses());
+    }
+
+    private static PublishedService describe(Service service, ClusterState state, List<Peer> lost) {
+        List<Pod> pods = readyPods(
+                state, service.getMetadata().getNamespace(), service.getSpec().getSelector(), lost);
+        boolean balanced = LoadBalancers.hasAddress(service);
+        List<PublishedPort> ports = service.getSpec().getPorts().stream()
+                .filter(port -> "TCP".equals(port.getProtocol()))
+                .map(port -> new PublishedPort(
+                        balanced ? port.getPort() : 0,
+                        Objects.requireNonNullElse(port.getNodePort(), 0),
+                        endpoints(port, pods)))
+                .filter(port -> !port.endpoints().isEmpty() && (balanced || port.nodePort() != 0))
+                .limit(MAX_PORTS)
+                .toList();
+        return new PublishedService(KubernetesObjects.fullName(service), ports);
+    }
+
+    private static List<Endpoint> endpoints(ServicePort port, List<Pod> pods) {
+        return pods.stream()
+                .flatMap(pod -> targetPort(port, pod).stream()
+                        .map(number -> new Endpoint(
+                                pod.getMetadata().getName(), pod.getStatus().getPodIP(), number)))
+                .limit(CheckTargets.MAX_ENDPOINTS)
+                .toList();
+    }
+
+    /** Returns empty if the Service names a port that the pod does not have. */
+    private static Optional<Integer> targetPort(ServicePort port, Pod pod) {
+        IntOrString target = port.getTargetPort();
+        if (target.getIntVal() != null) {
+            return Optional.of(target.getIntVal());
+        }
+        return pod.getSpec().getContainers().stream()
+                .flatMap(container -> container.getPorts().stream())
+                .filter(declared -> target.getStrVal().equals(declared.getName()))
+                .map(ContainerPort::getContainerPort)
+                .findFirst();
+    }
+
+    private static List<Pod> readyPods(
+            ClusterState state, String namespace, Map<String, String> selector, List<Peer> lost) {
+        return state.pods().in(namespace).stream()
+                .filter(pod -> KubernetesObjects.hasLabels(pod, selector))
+                .filter(pod -> KubernetesObjects.isReady(pod) && !pod.isMarkedForDeletion())
+                .filter(pod -> Subnet.isAddress(
+                        Objects.requireNonNullElse(pod.getStatus().getPodIP(), "")))
+                .filter(pod -> lost.stream()
+                        .noneMatch(node -> node.name().equals(pod.getSpec().getNodeName())))
+                .toList();
+    }
+}
