@@ -1,28 +1,36 @@
 package org.bowline.driver.kubernetes;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
-import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
+import org.bowline.driver.kubernetes.check.CheckTargets;
+import org.bowline.driver.kubernetes.check.PathChecks;
+import org.bowline.driver.kubernetes.check.TargetRules;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
+import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.controller.Attempts;
 import org.bowline.driver.kubernetes.controller.ClusterController;
 import org.bowline.driver.kubernetes.controller.LostHosts;
+import org.bowline.driver.kubernetes.drain.KubernetesDrainer;
+import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.StatusRules;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
@@ -30,14 +38,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The background work of a node, from its first reconciliation until it is stopped. Thread-safe. */
-final class ActiveNode {
+final class ActiveNode implements PathChecks.Source {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveNode.class);
     private static final Duration NETWORK_INTERVAL = Duration.ofSeconds(1); // delays the detection of a loss
-    private static final Duration FIRST_SNAPSHOT_DELAY = Duration.ofSeconds(30); // leaves the CPU to starting daemons
-    private static final Duration SNAPSHOT_CHECK = Duration.ofMinutes(10); // the schedule uses a clock that can jump
     private static final Duration RESYNC_INTERVAL = Duration.ofMinutes(10); // changes wake the controllers sooner
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    private static final Duration SNAPSHOT_RETRY = Duration.ofSeconds(15);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /** What other modules can see of the nodes. */
@@ -53,19 +58,17 @@ final class ActiveNode {
     private final Group group;
     private final ChangeListeners changes;
     private final LostHosts lostHosts;
+    private final PathChecks checks;
     private final Attempts attempts = new Attempts();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
-    private final ReconcileLoop snapshotLoop = new ReconcileLoop("bowline-kubernetes-snapshot", this::snapshotRound);
+    private final ReconcileLoop etcdLoop = new ReconcileLoop("bowline-kubernetes-etcd", new EtcdSchedule(this)::round);
     private final List<Subscription> watches;
     private volatile NodeSpec spec;
 
     // Confined to the network thread.
     private @Nullable Topology lastTopology;
     private @Nullable Intent lastIntent;
-
-    // Confined to the snapshot thread.
-    private final Backoff snapshotCheck = new Backoff(System::nanoTime, SNAPSHOT_RETRY, SNAPSHOT_RETRY);
 
     /** @param changes notified when the cached objects change; this class adds the changes of the topology */
     ActiveNode(
@@ -85,16 +88,17 @@ final class ActiveNode {
         this.changes = changes;
         lostHosts =
                 new LostHosts(() -> isActing(this.spec), () -> node.connection().client());
-        snapshotCheck.pauseFor(FIRST_SNAPSHOT_DELAY);
+        checks = new PathChecks(this, controlPlane.reports());
         watches = List.of(controlPlane.reports().presence().watch(networkLoop::wake), changes.watch(controlLoop::wake));
     }
 
     void start() {
         networkLoop.start();
         lostHosts.start();
+        checks.start();
         controlLoop.start();
         if (spec.isControlPlane()) {
-            snapshotLoop.start();
+            etcdLoop.start();
         }
     }
 
@@ -105,10 +109,11 @@ final class ActiveNode {
     /** Stops the threads, and waits for them so that they cannot restore what is removed next. */
     void close() {
         watches.forEach(Subscription::close);
+        checks.close();
         networkLoop.close(STOP_TIMEOUT);
         lostHosts.close(STOP_TIMEOUT);
         controlLoop.close(STOP_TIMEOUT);
-        snapshotLoop.close(); // a save only writes to its own directory, so it need not finish
+        etcdLoop.close(); // a save only writes to its own directory, and etcd completes a defragmentation itself
     }
 
     /** Returns whether this is the preferred node among those whose API server is ready. */
@@ -149,15 +154,6 @@ final class ActiveNode {
         return done ? RESYNC_INTERVAL : RETRY_DELAY; // each failed step has its own backoff
     }
 
-    /** Has its own thread, because saving a large database takes minutes. */
-    private Duration snapshotRound() {
-        if (snapshotCheck.isDue()) {
-            boolean checked = servesApi() && attempts.run("take an etcd snapshot", node.snapshots()::takeIfDue);
-            snapshotCheck.pauseFor(checked ? SNAPSHOT_CHECK : SNAPSHOT_RETRY);
-        }
-        return snapshotCheck.remaining();
-    }
-
     private boolean runControllers(NodeSpec now) {
         try {
             // The client is taken first, so that objects from before a recovery never meet the client from after it.
@@ -195,10 +191,27 @@ final class ActiveNode {
                         StatusRules.whyNotCached(spec.self(), node.connection().overflow())));
     }
 
+    /** Returns the node to ask for the status if this one has no working API server, and another has. */
+    Optional<Peer> statusSource() {
+        NodeSpec now = spec;
+        List<Peer> servers = reports().running(now, "kube-apiserver");
+        return servers.contains(now.self())
+                ? Optional.empty()
+                : servers.stream().findFirst();
+    }
+
+    /** Returns the status according to this node. Does not block. */
+    KubernetesStatus status() {
+        return StatusRules.evaluate(
+                hosts(), node.connection().state(), node.connection().overflow());
+    }
+
     List<KubernetesAccess.Node> nodes() {
         NodeSpec now = spec;
         GroupView view = group.view();
-        List<Peer> servers = reports().running(now, "kube-apiserver");
+        NodeReports.Snapshot reports = reports();
+        Optional<ClusterState> state = node.connection().state();
+        List<Peer> servers = reports.running(now, "kube-apiserver");
         return now.nodes().stream()
                 .sorted(Comparator.comparing(Peer::number))
                 .map(peer -> new KubernetesAccess.Node(
@@ -208,15 +221,43 @@ final class ActiveNode {
                         peer.address(),
                         network.lost().contains(peer),
                         servers.contains(peer),
-                        now.runsWorkloads(peer)))
+                        now.runsWorkloads(peer),
+                        state.filter(cached -> KubernetesDrainer.isUnderMaintenance(cached, peer.name()))
+                                .isPresent(),
+                        networkProblem(reports.checksOf(peer))))
                 .toList();
+    }
+
+    private static Optional<KubernetesAccess.NetworkProblem> networkProblem(CheckReport checks) {
+        return checks.failure().map(reason -> new KubernetesAccess.NetworkProblem(reason, checks.service()));
     }
 
     NodeReports.Snapshot reports() {
         return controlPlane.reports().snapshot();
     }
 
-    ClusterHosts hosts() {
+    /** Asks another node unless this one has a current cache. */
+    @Override
+    public CheckTargets targets() throws IOException {
+        boolean cached =
+                node.connection().state().filter(state -> !state.isStale()).isPresent();
+        return cached ? cachedTargets() : controlPlane.call(spec, Operation.CHECK_TARGETS, "", CheckTargets.class);
+    }
+
+    CheckTargets cachedTargets() throws RefusedException {
+        ClusterState state = state();
+        if (state.isStale()) {
+            throw new RefusedException(KubernetesRefusals.UNAVAILABLE, "The node's cache is out of date");
+        }
+        return TargetRules.select(state, network.lost());
+    }
+
+    PathChecks checks() {
+        return checks;
+    }
+
+    @Override
+    public ClusterHosts hosts() {
         return new ClusterHosts(spec, reports(), group.view(), network.lost());
     }
 

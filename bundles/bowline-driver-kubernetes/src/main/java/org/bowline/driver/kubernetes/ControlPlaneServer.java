@@ -6,6 +6,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.rpc.Rpc;
+import org.bowline.driver.kubernetes.check.VolumeProbe;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.client.Etcd;
@@ -20,12 +21,10 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 public final class ControlPlaneServer implements ProtocolHandler {
     private final KubernetesDriver driver;
-    private final Kubernetes kubernetes;
 
     @Activate
-    public ControlPlaneServer(@Reference KubernetesDriver driver, @Reference Kubernetes kubernetes) {
+    public ControlPlaneServer(@Reference KubernetesDriver driver) {
         this.driver = driver;
-        this.kubernetes = kubernetes;
     }
 
     @Override
@@ -47,7 +46,13 @@ public final class ControlPlaneServer implements ProtocolHandler {
             throw new IOException("the request is allowed only between control-plane nodes");
         }
         return switch (operation) {
-            case STATUS -> kubernetes.statusFromThisNode();
+            case STATUS -> self.status();
+            case CHECK_TARGETS -> self.cachedTargets();
+            case CHECK_NETWORK -> self.checks().runNow();
+            case CHECK_VOLUME -> {
+                VolumeProbe.run(request.argument(String.class));
+                yield true;
+            }
             case KEYS -> self.node().keys();
             case SIGN -> {
                 NodeCredentials.SigningRequest signing = request.argument(NodeCredentials.SigningRequest.class);
@@ -61,6 +66,10 @@ public final class ControlPlaneServer implements ProtocolHandler {
                 NodeRemoval.removeForgottenMembers(etcd, self.hosts());
                 yield etcd.add(peer.name(), spec.etcdPeerUrl(peer));
             }
+            case DEFRAGMENT -> {
+                self.node().controlPlane().maintenance().defragment(request.argument(Boolean.class));
+                yield true;
+            }
             case MEMBERS -> etcd(self, request).members();
             case PROMOTE_MEMBER -> {
                 etcd(self, request).promote(spec.etcdPeerUrl(peer));
@@ -70,7 +79,7 @@ public final class ControlPlaneServer implements ProtocolHandler {
     }
 
     private static Etcd etcd(ActiveNode self, Rpc.Request request) throws IOException {
-        if (!self.node().hasRecovered(request.argument(Long.class))) {
+        if (!self.node().controlPlane().hasRecovered(request.argument(Long.class))) {
             throw new IOException("etcd is being recovered");
         }
         // A request to an etcd that is still starting would hang, and the client would not try the next node.

@@ -5,6 +5,7 @@ import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
@@ -14,14 +15,13 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.base.release.Pem;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
-import org.bowline.driver.kubernetes.client.ApiConnection;
+import org.bowline.driver.kubernetes.check.CheckResult;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.pki.CertificateAuthority;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
-import org.bowline.driver.kubernetes.status.StatusRules;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -57,25 +57,33 @@ public final class Kubernetes {
     /** Returns the cluster's state. A node without a working API server asks another node. */
     public KubernetesStatus status() throws IOException {
         ActiveNode self = driver.active();
-        List<Peer> servers = self.reports().running(self.spec(), "kube-apiserver");
-        if (servers.isEmpty() || servers.contains(self.spec().self())) {
-            return statusFromThisNode();
+        Optional<Peer> source = self.statusSource();
+        if (source.isEmpty()) {
+            return self.status();
         }
         try {
             return new Rpc(self.controlPlane().peers(), ControlPlaneClient.PROTOCOL)
-                    .call(servers.get(0).host(), Operation.STATUS, "", KubernetesStatus.class);
+                    .call(source.get().host(), Operation.STATUS, "", KubernetesStatus.class);
         } catch (IOException e) {
             throw new RefusedException(
                     KubernetesRefusals.UNAVAILABLE,
-                    servers.get(0).name() + " did not report the status: " + e.getMessage(),
+                    source.get().name() + " did not report the status: " + e.getMessage(),
                     e);
         }
     }
 
-    KubernetesStatus statusFromThisNode() throws IOException {
-        ActiveNode self = driver.active();
-        ApiConnection connection = self.node().connection();
-        return StatusRules.evaluate(self.hosts(), connection.state(), connection.overflow());
+    /** Checks the network and a test volume on each node. Blocks for seconds, or for minutes if nodes do not work. */
+    public CheckResult check(Actor actor) throws IOException {
+        return audit.call(
+                actor,
+                "kubernetes.check",
+                "",
+                () -> new AcceptanceCheck(
+                                driver.controlPlane(), driver.manifest().pauseImage())
+                        .run(),
+                result -> result.passed()
+                        ? "Passed"
+                        : "Failed: " + result.problems().get(0).detail());
     }
 
     public List<Kubeconfig> kubeconfigs() throws IOException {
@@ -135,7 +143,7 @@ public final class Kubernetes {
 
     /** Returns the etcd snapshots on this node, newest first. */
     public List<EtcdSnapshot> snapshots() throws IOException {
-        return driver.controlPlane().node().snapshots().list();
+        return driver.controlPlane().node().controlPlane().snapshots().list();
     }
 
     public EtcdSnapshot takeSnapshot(Actor actor) throws IOException {
@@ -146,7 +154,7 @@ public final class Kubernetes {
                 () -> {
                     ActiveNode self = driver.controlPlane();
                     self.requireApi();
-                    return self.node().snapshots().take("manual");
+                    return self.node().controlPlane().snapshots().take("manual");
                 },
                 EtcdSnapshot::name);
     }

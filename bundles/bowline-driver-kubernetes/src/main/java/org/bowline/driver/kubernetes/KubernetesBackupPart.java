@@ -75,7 +75,7 @@ public final class KubernetesBackupPart implements BackupPart {
         if (driver.cluster().isPresent()) {
             ActiveNode self = driver.controlPlane();
 
-            EtcdSnapshots snapshots = self.node().snapshots();
+            EtcdSnapshots snapshots = self.node().controlPlane().snapshots();
             Path file = Files.createDirectories(directory).resolve(ETCD);
             try {
                 Files.move(snapshots.file(snapshots.take("backup").name()), file, StandardCopyOption.REPLACE_EXISTING);

@@ -13,9 +13,11 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.LogPage;
@@ -35,6 +37,7 @@ import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.file.StateFile;
+import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Kubectl;
@@ -54,6 +57,7 @@ import org.bowline.driver.kubernetes.node.HostChecks;
 import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.node.NodeHealth;
 import org.bowline.driver.kubernetes.node.RecoveryState;
+import org.bowline.driver.kubernetes.node.Repairs;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
@@ -70,7 +74,8 @@ import org.slf4j.LoggerFactory;
  * it is stopped, killed or updated, and the next driver adopts them.
  *
  * <p>While this host is a node, the driver's threads are named {@code bowline-kubernetes-*}. The network, the
- * controllers and the etcd snapshots have separate ones, so that slow work cannot delay the reaction to a lost host.
+ * controllers, the checks and the maintenance of etcd have separate ones, so that slow work cannot delay the reaction
+ * to a lost host.
  */
 @Component(service = {RoleDriver.class, KubernetesDriver.class})
 public final class KubernetesDriver implements RoleDriver {
@@ -88,6 +93,7 @@ public final class KubernetesDriver implements RoleDriver {
     private final Slice<Cluster> clusters;
     private final RecoveryRequests recoveries;
     private final NodeRemoval removal;
+    private final Repairs repairs;
     private final ChangeListeners changes = new ChangeListeners();
     private final List<ClusterStorage> storages = new CopyOnWriteArrayList<>();
 
@@ -105,7 +111,9 @@ public final class KubernetesDriver implements RoleDriver {
             @Reference Presence presence,
             @Reference ContentStore store,
             @Reference ImageRegistry registry,
-            @Reference ImagesInUse imagesInUse) {
+            @Reference ImagesInUse imagesInUse,
+            @Reference Audit audit) {
+        repairs = new Repairs(audit, System::nanoTime);
         this.host = host;
         this.group = group;
         this.registry = registry;
@@ -199,17 +207,18 @@ public final class KubernetesDriver implements RoleDriver {
             KubernetesBackupPart.completeRestore(host, group, spec, paths());
             RecoveryState recovery = recoveries.state(assignment.cluster());
             epoch = recovery.epoch();
-            problem = local.reconcile(spec, recovery, registry.view().address());
+            problem = local.reconcile(spec, recovery, registry.view().address(), active.checks());
         } catch (IOException e) {
             LOG.debug("The node is not running yet", e);
             broken = !(e instanceof NotReadyException);
             problem = Optional.of(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
         }
-        return health.update(
+        RoleState state = health.update(
                 List.of(assignment.content(), epoch),
                 problem,
-                broken || local.isCrashing(),
+                broken || local.isCrashing() || active.checks().hasLastingFailure(),
                 spec.isControlPlane() ? Map.of("api", spec.publicApi()) : Map.of());
+        return local.withFlags(state);
     }
 
     /** Returns the node with the given identity, after removing what is left of an earlier node. */
@@ -229,7 +238,8 @@ public final class KubernetesDriver implements RoleDriver {
                     network,
                     controlPlane,
                     new ApiConnection(NodePaths.ADMIN_KUBECONFIG, changes::notifyListeners),
-                    this::fence);
+                    this::fence,
+                    repairs);
         }
         return node;
     }
@@ -292,6 +302,14 @@ public final class KubernetesDriver implements RoleDriver {
     }
 
     @Override
+    public Optional<ClusterHealth> clusterHealth() {
+        return Optional.ofNullable(active)
+                .filter(self ->
+                        self.spec().isControlPlane() && self.statusSource().isEmpty())
+                .map(self -> self.status().summary());
+    }
+
+    @Override
     public LogPage logs(String component, int lines, String after) throws IOException {
         LocalNode local = node;
         return local == null ? LogPage.EMPTY : local.logs(component.isEmpty() ? "kubelet" : component, lines, after);
@@ -334,6 +352,11 @@ public final class KubernetesDriver implements RoleDriver {
         return Optional.ofNullable(node)
                 .flatMap(local -> local.connection().state())
                 .filter(state -> !state.isStale());
+    }
+
+    /** Returns the manifest of the bundle that this node runs. */
+    KubernetesManifest manifest() throws IOException {
+        return bundles.read(active().spec().assignment().content().orElseThrow());
     }
 
     NodePaths paths() {

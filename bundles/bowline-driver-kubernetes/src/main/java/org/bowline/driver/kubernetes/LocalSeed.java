@@ -23,15 +23,15 @@ public final class LocalSeed implements Seed {
     @Override
     public Seed.State state() throws IOException {
         ActiveNode self = driver.controlPlane();
-        Map<String, Instant> snapshots = self.node().snapshots().list().stream()
+        Map<String, Instant> snapshots = self.node().controlPlane().snapshots().list().stream()
                 .collect(Collectors.toMap(EtcdSnapshots.EtcdSnapshot::name, EtcdSnapshots.EtcdSnapshot::takenAt));
-        return new Seed.State(self.hosts(), self.node().hasEtcdData(), snapshots, driver.storage());
+        return new Seed.State(self.hosts(), self.node().controlPlane().hasEtcdData(), snapshots, driver.storage());
     }
 
     /** The cache is discarded before a recovery, so one that exists afterwards was loaded from the recovered etcd. */
     @Override
     public boolean hasCompleted(long epoch) throws IOException {
-        return driver.controlPlane().node().hasRecovered(epoch)
+        return driver.controlPlane().node().controlPlane().hasRecovered(epoch)
                 && driver.currentState().isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.client;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -15,7 +16,9 @@ import org.bowline.driver.kubernetes.model.NotReadyException;
 public record ControlPlaneClient(Peers peers, NodeReports reports) {
     public static final String PROTOCOL = "kubernetes/1";
 
-    /** The requests that a control-plane node serves. */
+    private static final int MAX_RESPONSE = 8 << 10; // bytes
+
+    /** The requests between nodes. Unless stated otherwise, only a control-plane node serves them. */
     public enum Operation {
         /** Signs a worker's key. */
         SIGN("its certificates"),
@@ -27,6 +30,14 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
         MEMBERS("etcd's list of members"),
         /** Makes the client a voting member of etcd. */
         PROMOTE_MEMBER("etcd to catch up"),
+        /** Defragments the server's etcd member if that is due. */
+        DEFRAGMENT("the defragmentation of etcd"),
+        /** Returns the targets of the network checks. */
+        CHECK_TARGETS("the targets of its checks"),
+        /** Runs the server's network checks. A worker serves this too. */
+        CHECK_NETWORK("a network check"),
+        /** Writes to the volume of a test pod on the server. A worker serves this too. */
+        CHECK_VOLUME("a volume check"),
         /** Returns the cluster's status. */
         STATUS("the cluster's status");
 
@@ -41,10 +52,17 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
          * etcd.
          */
         public boolean isAllowed(NodeSpec server, Peer client) {
-            boolean forAnyNode = this == SIGN || this == STATUS;
+            boolean forAnyNode = this == SIGN || this == STATUS || this == CHECK_TARGETS;
             boolean privileged = client.role() == NodeRole.CONTROL_PLANE && !server.isLeaving(client);
-            return server.isControlPlane() && (forAnyNode || privileged);
+            boolean servedByWorker = this == CHECK_NETWORK || this == CHECK_VOLUME;
+            return (server.isControlPlane() || servedByWorker) && (forAnyNode || privileged);
         }
+    }
+
+    /** Sends a request to one node, and waits up to the timeout for its response. */
+    public <T> T call(Peer node, Operation operation, Object argument, Class<T> type, Duration timeout)
+            throws IOException {
+        return new Rpc(peers, PROTOCOL, timeout, MAX_RESPONSE).call(node.host(), operation, argument, type);
     }
 
     /**

@@ -3,6 +3,7 @@ package org.bowline.driver.kubernetes.client;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -16,7 +17,8 @@ import org.bowline.driver.kubernetes.model.EtcdState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for this node's etcd member, which uses etcd's gRPC gateway. Thread-safe; a request blocks for up to 15 s.
+ * A client for this node's etcd member, which uses etcd's gRPC gateway. Thread-safe; a request blocks for up to 15 s,
+ * unless it has a timeout.
  */
 public record Etcd(NodeHttpClient client) implements StoredObjects {
     public static final String URL = "https://127.0.0.1:2379";
@@ -40,6 +42,19 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
     /** @param memberId empty if the member does not respond */
     public record MemberStatus(EtcdState state, Optional<String> memberId) {}
 
+    /**
+     * The state of a member's database.
+     *
+     * @param bytes the size of the file, which counts towards the quota
+     * @param usedBytes the part of the file that is not free
+     */
+    public record Usage(boolean leader, long revision, long bytes, long usedBytes) {}
+
+    /** @param type {@code NOSPACE} or {@code CORRUPT} */
+    public record Alarm(
+            @JsonProperty("memberID") String member,
+            @JsonProperty("alarm") String type) {}
+
     // The gateway's messages. It omits fields that are zero, false or empty.
     record Header(@JsonProperty("member_id") String memberId) {}
 
@@ -61,6 +76,12 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
             return leader.equals(header.memberId()) ? EtcdState.LEADER : EtcdState.FOLLOWER;
         }
     }
+
+    private record Revision(@JsonProperty("member_id") String memberId, String revision) {}
+
+    private record Sizes(Revision header, @Nullable String leader, String dbSize, String dbSizeInUse) {}
+
+    private record AlarmList(@Nullable List<Alarm> alarms) {}
 
     private record ListedMember(
             @JsonProperty("ID") String id,
@@ -85,6 +106,42 @@ public record Etcd(NodeHttpClient client) implements StoredObjects {
         } catch (IOException e) {
             return new MemberStatus(EtcdState.UNKNOWN, Optional.empty());
         }
+    }
+
+    public Usage usage() throws IOException {
+        Sizes sizes = query("/v3/maintenance/status", Sizes.class);
+        return new Usage(
+                sizes.header().memberId().equals(sizes.leader()),
+                Long.parseLong(sizes.header().revision()),
+                Long.parseLong(sizes.dbSize()),
+                Long.parseLong(sizes.dbSizeInUse()));
+    }
+
+    /** Returns the alarms of all members. */
+    public List<Alarm> alarms() throws IOException {
+        return Objects.requireNonNullElse(
+                query("/v3/maintenance/alarm", AlarmList.class).alarms(), List.of());
+    }
+
+    public void disarm(Alarm alarm) throws IOException {
+        Map<String, String> request = Map.of("action", "DEACTIVATE", "memberID", alarm.member(), "alarm", alarm.type());
+        client.post("/v3/maintenance/alarm", request, AlarmList.class, NodeHttpClient.TIMEOUT);
+    }
+
+    /** Discards the history of all members before a revision, unless that has been done. Waits only for this member. */
+    public void compact(long revision, Duration timeout) throws IOException {
+        try {
+            client.post("/v3/kv/compaction", Map.of("revision", revision, "physical", true), Range.class, timeout);
+        } catch (IOException e) {
+            if (!String.valueOf(e.getMessage()).contains("has been compacted")) {
+                throw e;
+            }
+        }
+    }
+
+    /** Rewrites this member's database without its free space. The member serves no requests in the meantime. */
+    public void defragment(Duration timeout) throws IOException {
+        client.post("/v3/maintenance/defragment", Map.of(), Range.class, timeout);
     }
 
     public List<Member> members() throws IOException {

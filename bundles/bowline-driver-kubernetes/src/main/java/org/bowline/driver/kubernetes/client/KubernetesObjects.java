@@ -3,8 +3,10 @@ package org.bowline.driver.kubernetes.client;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads the fields of Kubernetes objects that several rules need. */
@@ -24,6 +26,18 @@ public final class KubernetesObjects {
                 .map(NodeCondition::getStatus)
                 .findFirst()
                 .orElse("Unknown");
+    }
+
+    /** Returns whether an object has all of the given labels. */
+    public static boolean hasLabels(HasMetadata object, Map<String, String> labels) {
+        return object.getMetadata().getLabels().entrySet().containsAll(labels.entrySet());
+    }
+
+    /** Returns whether a pod's Ready condition is true. */
+    public static boolean isReady(Pod pod) {
+        return Stream.ofNullable(pod.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .anyMatch(condition -> "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
     }
 
     /** Returns the current time in the format of a condition's timestamps. */

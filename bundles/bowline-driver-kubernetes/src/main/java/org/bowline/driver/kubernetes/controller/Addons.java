@@ -1,10 +1,10 @@
 package org.bowline.driver.kubernetes.controller;
 
-import org.bowline.driver.kubernetes.model.NodePaths;
 import java.io.IOException;
 import java.util.Map;
 import org.bowline.api.content.Digest;
 import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -28,13 +28,16 @@ public final class Addons {
 
     void reconcile(NodeSpec spec, ClusterState state) throws IOException {
         Digest bundle = spec.assignment().content().orElseThrow();
-        if (!bundle.equals(appliedBundle)
-                || state.daemonSets().get("kube-system", "coredns").isEmpty()) {
+        boolean installed = state.daemonSets().get("kube-system", "coredns").isPresent()
+                && state.services().get("kube-system", "kube-dns").isPresent();
+        if (!bundle.equals(appliedBundle) || !installed) {
             Map<String, String> values = Map.of(
                     "dnsImage",
                     dnsImages.of(bundle),
                     "dnsAddress",
-                    spec.config().dnsAddress(), "dnsDirectory", NodePaths.DNS.toString());
+                    spec.config().dnsAddress(),
+                    "dnsDirectory",
+                    NodePaths.DNS.toString());
             kubectl.apply(Templates.render("addons.yaml", values));
             appliedBundle = bundle;
         }

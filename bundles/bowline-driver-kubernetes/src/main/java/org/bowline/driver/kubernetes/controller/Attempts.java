@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.base.thread.Backoff;
+import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,8 @@ public final class Attempts {
             String previous = lastErrors.put(action, error);
             if (e instanceof RefusedException refused && refused.reason().is(Refusal.CONTENT_NOT_HERE)) {
                 LOG.debug("Waiting for content to {}: {}", action, error); // normal after an upload
+            } else if (e instanceof NotReadyException) {
+                LOG.debug("Waiting to {}: {}", action, error);
             } else if (!error.equals(previous)) {
                 LOG.warn("Cannot {}; will retry: {}", action, error);
             }

@@ -80,6 +80,11 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
                 .findFirst();
     }
 
+    /** Returns whether Bowline has given a Service its addresses. */
+    public static boolean hasAddress(Service service) {
+        return isManaged(service) && !addressesOf(service).isEmpty();
+    }
+
     private static boolean isManaged(Service service) {
         return "LoadBalancer".equals(service.getSpec().getType())
                 && service.getSpec().getLoadBalancerClass() == null;

@@ -3,8 +3,11 @@ package org.bowline.driver.kubernetes.controller;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 
@@ -40,7 +44,7 @@ final class NodeObjects {
         if (node.isEmpty()) {
             // A node that is Ready may have been added by a change that this host has not seen yet.
             boolean ready = KubernetesObjects.condition(object, "Ready").equals("True");
-            return labels.containsKey(NodeSpec.HOST_LABEL) && !ready ? Optional.of(new Delete()) : Optional.empty();
+            return isUnknown(spec, object) && !ready ? Optional.of(new Delete()) : Optional.empty();
         }
         String label = ROLE + node.get().role().label();
         List<Taint> taints = new ArrayList<>(object.getSpec().getTaints());
@@ -64,9 +68,35 @@ final class NodeObjects {
             if (decide(spec, cached).isPresent()) {
                 updates.add(() ->
                         ApiCalls.run(() -> update(spec, cached.getMetadata().getName(), api)));
+            } else if (isUnknown(spec, cached)) {
+                updates.add(() -> deleteIfSilent(cached, api));
             }
         }
         Attempts.runAll(updates);
+    }
+
+    private static boolean isUnknown(NodeSpec spec, Node object) {
+        return object.getMetadata().getLabels().containsKey(NodeSpec.HOST_LABEL)
+                && spec.nodeNamed(object.getMetadata().getName()).isEmpty();
+    }
+
+    /**
+     * The restore of a snapshot brings a removed node back as Ready, and Kubernetes may take very long to change that;
+     * see {@link NodeSpec#nodeGracePeriod}.
+     *
+     * @throws NotReadyException while the kubelet may be running, so that the step is repeated
+     */
+    private static void deleteIfSilent(Node cached, KubernetesClient api) throws IOException {
+        String name = cached.getMetadata().getName();
+        Lease lease = ApiCalls.get(
+                () -> api.leases().inNamespace("kube-node-lease").withName(name).get());
+        Instant lastSeen = lease == null || lease.getSpec().getRenewTime() == null
+                ? Instant.parse(cached.getMetadata().getCreationTimestamp())
+                : lease.getSpec().getRenewTime().toInstant();
+        if (Duration.between(lastSeen, Instant.now()).abs().compareTo(NodeSpec.DEFAULT_GRACE_PERIOD) < 0) {
+            throw new NotReadyException("The kubelet of the unknown node " + name + " may be running");
+        }
+        ApiCalls.run(() -> apply(new Delete(), cached, api));
     }
 
     /** Decides again from the live object, because the cache can lag. Fails if the object changes concurrently. */

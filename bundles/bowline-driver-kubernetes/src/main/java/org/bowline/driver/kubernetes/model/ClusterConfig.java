@@ -16,8 +16,9 @@ import org.bowline.api.cluster.ClusterParameter;
  * @param pods the pod range, of which each node gets a /24
  * @param controlPlaneWorkloads whether ordinary pods are scheduled on control-plane nodes
  */
-public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet services, boolean controlPlaneWorkloads) {
-    private static final RefusalType INVALID = RefusalType.of(
+public record ClusterConfig(
+        Optional<String> virtualIp, Subnet pods, Subnet services, boolean controlPlaneWorkloads, ComponentFlags flags) {
+    static final RefusalType INVALID = RefusalType.of(
             "parameter-invalid", 400, "A cluster parameter is not valid", "Correct the value and try again.");
 
     private static final String VIRTUAL_IP = "virtual-ip";
@@ -28,7 +29,7 @@ public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet serv
 
     /** Returns the form. The default ranges are the first candidates that do not overlap the given networks. */
     public static List<ClusterParameter> form(Collection<Subnet> used) {
-        return List.of(
+        Stream<ClusterParameter> common = Stream.of(
                 new ClusterParameter(
                         VIRTUAL_IP,
                         "Virtual IP",
@@ -52,6 +53,7 @@ public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet serv
                         firstFree(used, "10.96.0.0", "172.29.0.0", "100.97.0.0", "198.19.0.0"),
                         false),
                 new ClusterParameter(WORKLOADS, "Run workloads on control-plane nodes", "", true, "true", true));
+        return Stream.concat(common, ComponentFlags.form().stream()).toList();
     }
 
     private static String firstFree(Collection<Subnet> used, String... candidates) {
@@ -74,7 +76,8 @@ public record ClusterConfig(Optional<String> virtualIp, Subnet pods, Subnet serv
         if (pods.overlaps(services)) {
             throw new RefusedException(INVALID, "The pod range " + pods + " overlaps the service range " + services);
         }
-        return new ClusterConfig(virtualIp, pods, services, !"false".equals(values.get(WORKLOADS)));
+        return new ClusterConfig(
+                virtualIp, pods, services, !"false".equals(values.get(WORKLOADS)), ComponentFlags.parse(values));
     }
 
     private static Subnet range(Map<String, String> values, String name, int min, int max) throws RefusedException {

@@ -1,10 +1,10 @@
 package org.bowline.driver.kubernetes.model;
 
-import java.nio.file.StandardCopyOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bowline.base.file.AtomicFiles;
 

@@ -1,13 +1,13 @@
 package org.bowline.driver.kubernetes.model;
 
-import java.util.HashMap;
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.HostId;
@@ -24,6 +24,8 @@ public final class NodeReports {
     private static final String VIRTUAL_IP = "virtual-ip";
     private static final String EPOCH = "kubernetes-epoch";
     private static final String RECOVERY = "kubernetes-recovery";
+    private static final String CHECKS = "kubernetes-checks";
+    private static final String FLAGS = "kubernetes-flags";
     private static final int MAX_PROBLEM = 200; // characters
 
     private final Presence presence;
@@ -74,6 +76,14 @@ public final class NodeReports {
         presence.publish(KEY, Json.bytes(report));
     }
 
+    public void publish(FlagReport flags) {
+        presence.publish(FLAGS, Json.bytes(flags));
+    }
+
+    public void publish(CheckReport checks) {
+        presence.publish(CHECKS, Json.bytes(checks));
+    }
+
     /** Publishes the epoch of the latest recovery that this node has carried out or is due to carry out, or 0. */
     public void publishRecovery(long epoch) {
         presence.publish(RECOVERY, Json.bytes(epoch));
@@ -83,6 +93,7 @@ public final class NodeReports {
     public void withdraw() {
         presence.publish(KEY, new byte[0]);
         presence.publish(RECOVERY, new byte[0]);
+        presence.publish(FLAGS, new byte[0]);
     }
 
     /** Publishes the virtual IP that this node holds, or an empty string. */
@@ -105,17 +116,21 @@ public final class NodeReports {
     /** The reports of all hosts at one moment. */
     public record Snapshot(Map<HostId, PresenceReport> hosts) {
         public Report of(Peer node) {
-            return reachable(node)
-                    .flatMap(report -> report.text(KEY))
-                    .flatMap(json -> Json.parse(json, Report.class))
-                    .orElse(Report.NONE);
+            return read(node, KEY, Report.class).orElse(Report.NONE);
+        }
+
+        /** Returns how far a node is with the given flags, or empty if it has not reported on them. */
+        public Optional<FlagReport> flagsOf(Peer node, ComponentFlags desired) {
+            return read(node, FLAGS, FlagReport.class).filter(report -> report.fingerprint() == desired.fingerprint());
+        }
+
+        public CheckReport checksOf(Peer node) {
+            return read(node, CHECKS, CheckReport.class).orElse(CheckReport.NONE);
         }
 
         /** Returns what the node has passed to {@link #publishRecovery}, or empty if that is unknown. */
         public Optional<Long> recoveryOf(Peer node) {
-            return reachable(node)
-                    .flatMap(report -> report.text(RECOVERY))
-                    .flatMap(json -> Json.parse(json, Long.class));
+            return read(node, RECOVERY, Long.class);
         }
 
         public boolean isReachable(Peer node) {
@@ -144,6 +159,10 @@ public final class NodeReports {
             return spec.controlPlane().stream()
                     .flatMap(node -> reachable(node).flatMap(report -> report.text(EPOCH)).stream())
                     .anyMatch(Long.toString(epoch)::equals);
+        }
+
+        private <T> Optional<T> read(Peer node, String key, Class<T> type) {
+            return reachable(node).flatMap(report -> report.text(key)).flatMap(json -> Json.parse(json, type));
         }
 
         private Optional<PresenceReport> reachable(Peer node) {

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.model;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,12 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
 
     public static final int API_PORT = 6443;
     public static final int KUBELET_PORT = 10250;
+
+    /** Kubernetes' default for {@link #nodeGracePeriod}. */
+    public static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(50);
+
+    /** The endpoint of a control-plane node's own API server. */
+    public static final String LOCAL_API = "https://127.0.0.1:" + API_PORT;
 
     /** Combines an assignment with the stages of the cluster's nodes. */
     public static NodeSpec of(Assignment assignment, List<Cluster.Node> nodes) throws RefusedException {
@@ -64,6 +71,16 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
         return node.role() == NodeRole.WORKER || config.controlPlaneWorkloads();
     }
 
+    /**
+     * Returns how long a kubelet may be silent before Kubernetes stops the traffic to its pods and evicts them. If only
+     * one node runs workloads, that could only cause an outage, because containers outlive their kubelet. A lost host
+     * is reported to Kubernetes in any case.
+     */
+    public Duration nodeGracePeriod() {
+        boolean canReschedule = nodes().stream().filter(this::runsWorkloads).count() > 1;
+        return canReschedule ? DEFAULT_GRACE_PERIOD : Duration.ofDays(365);
+    }
+
     /** Returns the control-plane nodes in order of preference: by number, with those that are leaving last. */
     public List<Peer> controlPlane() {
         return nodes().stream()
@@ -76,9 +93,9 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
         return leaving.contains(node.host());
     }
 
-    /** Returns the API endpoint of this node's daemons. On a worker, an nftables rule balances it. */
-    public String localApi() {
-        return isControlPlane() ? "https://127.0.0.1:" + API_PORT : "https://" + config.apiAddress();
+    /** Returns the API endpoint of the kubelet and kube-proxy. An nftables rule leads it to a working API server. */
+    public String kubeletApi() {
+        return "https://" + config.apiAddress();
     }
 
     /** Returns the API endpoint for users. Applies to control-plane nodes only. */

@@ -19,10 +19,15 @@ public final class Templates {
 
     /** Replaces each {@code ${name}} in a template. Values are not escaped, and none may be missing. */
     public static String render(String template, Map<String, ?> values) {
-        return VARIABLE.matcher(CACHE.computeIfAbsent(template, Templates::load))
+        return VARIABLE.matcher(source(template))
                 .replaceAll(found ->
                         Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)), found::group)
                                 .toString()));
+    }
+
+    /** Returns a template with its variables. */
+    static String source(String template) {
+        return CACHE.computeIfAbsent(template, Templates::load);
     }
 
     private static String load(String template) {

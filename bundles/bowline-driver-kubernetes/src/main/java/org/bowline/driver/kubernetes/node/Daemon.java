@@ -19,14 +19,10 @@ import org.bowline.base.supervisor.SupervisionPolicy;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.NodePaths;
-import org.bowline.driver.kubernetes.model.Templates;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One supervised Kubernetes program. Confined to the reconcile thread, except for {@link #supervisor}. */
 final class Daemon {
-    private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
     private static final SupervisionPolicy POLICY = new SupervisionPolicy(
             Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(15), Duration.ofMinutes(1), 4 << 20);
 
@@ -53,13 +49,18 @@ final class Daemon {
                 nft -f - || nft delete table ip kube-proxy
             """;
 
+    private static final Map<String, String> PREPARATIONS = Map.of(
+            "kube-proxy", DELETE_EMPTY_CHAINS, "etcd", ". " + NodePaths.CONFIG.resolve(EtcdMember.ENVIRONMENT) + "; ");
+
     private final String name;
+    private final Repairs repairs;
     private final Path folder;
     private final ProcessSupervisor supervisor;
     private ComponentState state = ComponentState.WAITING;
     private String problem = "";
     private long since = System.nanoTime(); // when it was last healthy, or could not be expected to be
     private @Nullable Probe lastProbe;
+    private boolean held; // whether it may still have an earlier command line
 
     /** A health check, which may block for a few seconds. */
     interface Probe {
@@ -67,7 +68,8 @@ final class Daemon {
         Optional<String> problem() throws IOException;
     }
 
-    Daemon(NodePaths paths, String name) throws IOException {
+    Daemon(NodePaths paths, String name, Repairs repairs) throws IOException {
+        this.repairs = repairs;
         this.name = name;
         folder = paths.node().resolve("daemons").resolve(name);
         supervisor =
@@ -77,22 +79,16 @@ final class Daemon {
     /**
      * Starts the daemon, or restarts it if its program, arguments or configuration have changed.
      *
-     * @param values the variables of the template {@code NAME.args}
      * @param configuration the text of the files that the daemon reads only when it starts
      * @return whether the daemon is healthy
      */
-    boolean run(Bundles.Programs programs, Map<String, Object> values, String configuration, Probe probe)
-            throws IOException {
-        List<String> words = new ArrayList<>(List.of(
-                "/bin/sh",
-                "-c",
-                name.equals("kube-proxy") ? DELETE_EMPTY_CHAINS + WRAPPER : WRAPPER,
-                Objects.requireNonNull(values.get("oomScore")).toString(),
-                programs.directory().resolve(name).toString()));
-        Templates.render(name + ".args", values)
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .forEach(words::add);
+    boolean run(CommandLines commands, String configuration, Probe probe) throws IOException {
+        held = false;
+        Map<String, Object> values = commands.values();
+        String oomScore = Objects.requireNonNull(values.get("oomScore")).toString();
+        List<String> words =
+                new ArrayList<>(List.of("/bin/sh", "-c", PREPARATIONS.getOrDefault(name, "") + WRAPPER, oomScore));
+        words.addAll(commands.of(name));
         Map<String, String> environment = Map.of(
                 "PATH",
                 values.get("bin") + ":" + HostPrograms.PATH,
@@ -104,7 +100,7 @@ final class Daemon {
         PreparedCommand start = new PreparedCommand(words, environment, Duration.ZERO);
         RoleState process = supervisor.run(new ProcessSpec(
                 name,
-                programs.content(),
+                commands.programs().content(),
                 folder,
                 Map.of(),
                 Optional.empty(),
@@ -119,14 +115,15 @@ final class Daemon {
             problem = process.reason();
             since = System.nanoTime();
         } else if (!check(probe) && !name.equals("etcd") && System.nanoTime() - since > HUNG.toNanos()) {
-            LOG.warn("{}; restarting it", problem); // restarting etcd would not give it a quorum
-            stop();
+            stop(); // restarting etcd would not give it a quorum
+            repairs.record(name, "Restarted " + name + " after " + HUNG.toMinutes() + " minutes: " + problem);
         }
         return state == ComponentState.RUNNING;
     }
 
     /** Leaves the daemon as it is, because something that it needs is not ready. */
     void hold(Probe probe) throws IOException {
+        held = true;
         if (supervisor.isRunning()) {
             check(probe);
             since = System.nanoTime();
@@ -160,6 +157,11 @@ final class Daemon {
     void stop() throws IOException {
         supervisor.stop();
         state = ComponentState.WAITING;
+    }
+
+    /** Returns whether the daemon is healthy, and has the command line of the last round. */
+    boolean isUpToDate() {
+        return state == ComponentState.RUNNING && !held;
     }
 
     ComponentState state() {

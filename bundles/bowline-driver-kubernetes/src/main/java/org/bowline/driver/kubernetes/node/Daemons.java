@@ -25,9 +25,9 @@ public final class Daemons {
     private final Map<String, Daemon> byName = new LinkedHashMap<>();
 
     /** Adopts the daemons that a previous agent left running. */
-    Daemons(NodePaths paths) throws IOException {
+    Daemons(NodePaths paths, Repairs repairs) throws IOException {
         for (String name : ALL) {
-            byName.put(name, new Daemon(paths, name));
+            byName.put(name, new Daemon(paths, name, repairs));
         }
     }
 
@@ -38,6 +38,20 @@ public final class Daemons {
 
     Daemon get(String name) {
         return Objects.requireNonNull(byName.get(name));
+    }
+
+    /**
+     * Runs a daemon if it is allowed to, and otherwise leaves it as it is.
+     *
+     * @return whether the daemon is allowed to run and is healthy
+     */
+    boolean runIf(boolean allowed, String name, CommandLines commands, String configuration, Daemon.Probe probe)
+            throws IOException {
+        if (allowed) {
+            return get(name).run(commands, configuration, probe);
+        }
+        get(name).hold(probe);
+        return false;
     }
 
     Map<String, ComponentState> states(NodeRole role) {
@@ -53,6 +67,11 @@ public final class Daemons {
                 .filter(daemon -> daemon.state() != ComponentState.RUNNING && daemon.state() != ComponentState.WAITING)
                 .map(Daemon::problem)
                 .findFirst();
+    }
+
+    /** See {@link Daemon#isUpToDate}. */
+    boolean isUpToDate(String name) {
+        return get(name).isUpToDate();
     }
 
     /** Returns whether a daemon has exited and is being restarted. */

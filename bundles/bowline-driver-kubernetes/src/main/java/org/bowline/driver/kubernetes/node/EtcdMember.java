@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.base.file.AtomicFiles;
@@ -22,7 +21,6 @@ import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
-import org.bowline.driver.kubernetes.model.Templates;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * Decides how this node's etcd starts:
  *
  * <ul>
- *   <li>With data, it continues as the member that it was. If etcd has removed that member, it sets the data aside.
+ *   <li>With data, it continues as the member that it was. If etcd has removed that member, or the data is damaged, it
+ *       sets the data aside.
  *   <li>Without data, it creates the cluster if it is the first node, and otherwise joins as a learner.
  *   <li>After a {@link Recovery}, all members set their data aside, and the seed restores its database or a snapshot as
  *       the only member. The seed neither serves an API server nor admits a member until it has fenced the replaced
@@ -45,6 +44,9 @@ final class EtcdMember {
     /** The database file, relative to etcd's data directory. */
     static final String DATABASE = "member/snap/db";
 
+    /** The name of the {@link ConfigFile}. */
+    static final String ENVIRONMENT = "etcd.env";
+
     private static final Logger LOG = LoggerFactory.getLogger(EtcdMember.class);
     private static final Duration JOIN_RETRY = Duration.ofSeconds(10);
 
@@ -54,7 +56,6 @@ final class EtcdMember {
      */
     private static final long REVISION_BUMP = 1_000_000_000;
 
-    private final NodePaths paths;
     private final Path data;
     private final Path attempts;
     private final StateFile stateFile;
@@ -79,13 +80,12 @@ final class EtcdMember {
             List<Long> earlier,
             @Nullable String id) {}
 
-    /** The file from which etcd reads its configuration when it starts. */
+    /** The shell script that sets the environment of etcd when it starts. */
     interface ConfigFile {
-        void write(String yaml) throws IOException;
+        void write(String script) throws IOException;
     }
 
     EtcdMember(NodePaths paths, ControlPlaneClient controlPlane, ConfigFile config) throws IOException {
-        this.paths = paths;
         this.controlPlane = controlPlane;
         this.config = config;
         data = paths.etcd();
@@ -169,7 +169,7 @@ final class EtcdMember {
             FileTree.delete(attempts);
             Etcd.Admission admission = requestAdmission(spec, recovery.epoch());
             setAside(aside(recovery));
-            write(spec, admission.initialCluster(), "existing");
+            write(admission.initialCluster(), "existing");
             id = admission.memberId();
         }
         List<Long> earlier = new ArrayList<>(state.earlier());
@@ -261,24 +261,24 @@ final class EtcdMember {
     }
 
     /**
-     * Replaces a member that {@linkplain #isRemoved was removed} with a new one. etcd must be stopped.
+     * Replaces this member with a new one, which gets its data from the other members. etcd must be stopped.
      *
+     * @param aside the name of the directory that keeps the old data
      * @throws NotReadyException until this node has been admitted; its data stays in place until then
      */
-    void rejoin(NodeSpec spec) throws IOException {
+    void rejoin(NodeSpec spec, String aside) throws IOException {
         Etcd.Admission admission = requestAdmission(spec, state.epoch());
-        setAside(data.resolveSibling("etcd.before-rejoin"));
-        startJoining(spec, admission);
-        LOG.warn("This node was no longer a member of etcd; it has set its etcd data aside, and is joining again");
+        setAside(data.resolveSibling(aside));
+        startJoining(admission);
     }
 
     private Etcd.Admission requestAdmission(NodeSpec spec, long epoch) throws NotReadyException {
         return controlPlane.call(spec, Operation.ADD_MEMBER, epoch, Etcd.Admission.class);
     }
 
-    private void startJoining(NodeSpec spec, Etcd.Admission admission) throws IOException {
+    private void startJoining(Etcd.Admission admission) throws IOException {
         save(new State(state.epoch(), true, state.unfenced(), state.earlier(), admission.memberId()));
-        write(spec, admission.initialCluster(), "existing");
+        write(admission.initialCluster(), "existing");
         joins.pauseFor(JOIN_RETRY);
     }
 
@@ -294,12 +294,12 @@ final class EtcdMember {
         String self = spec.self().name() + "=" + spec.etcdPeerUrl(spec.self());
         EtcdRules.Start start = EtcdRules.start(spec, hasData(), state.epoch());
         if (start == EtcdRules.Start.CONTINUE) {
-            write(spec, self, "existing");
+            write(self, "existing");
         } else if (start == EtcdRules.Start.BOOTSTRAP) {
-            write(spec, self, "new");
+            write(self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            startJoining(spec, requestAdmission(spec, state.epoch()));
+            startJoining(requestAdmission(spec, state.epoch()));
         }
     }
 
@@ -345,24 +345,9 @@ final class EtcdMember {
         }
     }
 
-    private void write(NodeSpec spec, String initialCluster, String initialState) throws IOException {
-        config.write(Templates.render(
-                "etcd.yaml",
-                Map.of(
-                        "name",
-                        spec.self().name(),
-                        "node",
-                        paths.node(),
-                        "config",
-                        NodePaths.CONFIG,
-                        "cluster",
-                        spec.assignment().cluster(),
-                        "peerUrl",
-                        spec.etcdPeerUrl(spec.self()),
-                        "initialCluster",
-                        initialCluster,
-                        "initialState",
-                        initialState)));
+    private void write(String initialCluster, String initialState) throws IOException {
+        config.write("export ETCD_INITIAL_CLUSTER='%s' ETCD_INITIAL_CLUSTER_STATE=%s\n"
+                .formatted(initialCluster.replace("'", ""), initialState));
     }
 
     private void save(State next) throws IOException {

@@ -6,11 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
@@ -23,6 +24,7 @@ import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Image;
 import org.bowline.api.peers.ClockDifference;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.base.kubernetes.KubernetesMinor;
 import org.bowline.base.process.HostManagement;
 import org.bowline.base.process.LocalPorts;
 import org.bowline.base.process.ProcessTable;
@@ -102,6 +104,10 @@ public final class HostChecks {
                 platform.equals("linux/" + manifest.architecture()),
                 ARCHITECTURE,
                 "The bundle is for %s, but the host is %s".formatted(manifest.architecture(), platform));
+        String changes = "";
+        if (!planned.replaces().equals(Optional.of(planned.content()))) {
+            warnings.addAll(KubernetesMinor.warnings(manifest.version(), LocalDate.now(ZoneOffset.UTC)));
+        }
         if (planned.replaces().isEmpty()) {
             checkSystem();
             checkResources(manifest);
@@ -110,8 +116,11 @@ public final class HostChecks {
                     .ifPresent(offset -> require(false, CLOCK, "The clock is %s".formatted(offset.text())));
         } else if (!planned.replaces().get().equals(planned.content())) {
             checkResources(manifest);
-            UpgradeRules.problem(
-                            bundles.read(planned.replaces().get()), manifest, planned.workersFirst(), pending(current))
+            BundleChange change =
+                    new BundleChange(bundles.read(planned.replaces().get()), manifest);
+            changes = change.components();
+            warnings.addAll(change.warnings());
+            UpgradeRules.problem(change.from(), manifest, planned.workersFirst(), pending(current))
                     .ifPresent(problem -> missing.add(new Reason(Refusal.UPGRADE_REFUSED, problem)));
         }
         if (config.virtualIp().isPresent()
@@ -126,7 +135,7 @@ public final class HostChecks {
             warnings.add(
                     "The cluster has no worker, and its control-plane nodes do not run workloads, so no application can start");
         }
-        return new Preflight("", missing, warnings);
+        return new Preflight(changes, missing, warnings);
     }
 
     /** Returns the roles of the nodes that an unfinished upgrade has not completed. */
@@ -262,13 +271,7 @@ public final class HostChecks {
         // A firewall may drop the probe, but the machine still answers the ARP request that precedes it.
         HostPrograms.run("ip", "neighbour", "flush", "to", ip);
         boolean silent = !HostProbe.silent(List.of(ip)).isEmpty();
-        require(
-                silent
-                        && read("/proc/net/arp")
-                                .lines()
-                                .noneMatch(line -> line.matches(Pattern.quote(ip) + " +\\S+ +0x2 .*")),
-                VIRTUAL_IP,
-                "%s is already in use".formatted(ip));
+        require(silent && Lan.neighbour(ip).isEmpty(), VIRTUAL_IP, "%s is already in use".formatted(ip));
     }
 
     private static boolean isRoot() {

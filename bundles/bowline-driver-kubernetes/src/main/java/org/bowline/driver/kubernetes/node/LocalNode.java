@@ -2,23 +2,21 @@ package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
-import org.bowline.api.content.Digest;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.RoleState;
 import org.bowline.base.process.FileTree;
-import org.bowline.base.supervisor.ProcessSupervisor;
+import org.bowline.driver.kubernetes.check.PathChecks;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.ComponentState;
-import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -28,7 +26,6 @@ import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.network.PodNetwork;
 import org.bowline.driver.kubernetes.pki.ClusterKeys;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,55 +39,52 @@ import org.slf4j.LoggerFactory;
  *             containerd -> kubelet
  * </pre>
  *
- * <p>{@link #reconcile}, {@link #stop} and {@link #detach} must not be called concurrently. The other methods are
- * thread-safe.
+ * <p>The kubelet and kube-proxy use another node's API server while this node has none.
+ *
+ * <p>{@link #reconcile}, {@link #withFlags}, {@link #stop} and {@link #detach} must not be called concurrently. The
+ * other methods are thread-safe.
  */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
-    private static final Duration SNAPSHOT_WAIT = Duration.ofSeconds(5); // enough for a typical database
 
     private final NodePaths paths;
-    private final Bundles bundles;
     private final NodeNetwork network;
     private final NodeReports reports;
+    private final Repairs repairs;
     private final NodeCredentials credentials;
-    private final EtcdMember member;
-    private final EtcdSnapshots snapshots;
-    private final EtcdUpgrade etcdUpgrade;
+    private final Installation installation;
+    private final FlagRollout flags;
+    private final LocalControlPlane controlPlane;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
-    private final ReportedRecoveries reportedRecoveries;
     private final ApiConnection connection;
-    private final StorageFence fence;
     private final Daemons daemons;
     private final NodeClients clients;
     private final Registration registration = new Registration(System::nanoTime);
-    private EtcdState etcdState = EtcdState.UNKNOWN;
+
     private NodeReadiness readiness = NodeReadiness.UNKNOWN;
-    private Bundles.@Nullable Programs programs;
 
     /** Adopts the daemons that a previous agent left running. The node opens and closes the connection. */
     public LocalNode(
             Bundles bundles,
             NodeNetwork network,
-            ControlPlaneClient controlPlane,
+            ControlPlaneClient others,
             ApiConnection connection,
-            StorageFence fence)
+            StorageFence fence,
+            Repairs repairs)
             throws IOException {
         this.connection = connection;
-        this.bundles = bundles;
         this.network = network;
-        this.fence = fence;
+        this.repairs = repairs;
         paths = bundles.paths();
-        reports = controlPlane.reports();
-        reportedRecoveries = new ReportedRecoveries(reports);
-        credentials = new NodeCredentials(paths, controlPlane);
-        member = new EtcdMember(paths, controlPlane, yaml -> NodePaths.writeConfig("etcd.yaml", yaml));
-        snapshots = new EtcdSnapshots(paths);
-        etcdUpgrade = new EtcdUpgrade(snapshots, SNAPSHOT_WAIT);
+        reports = others.reports();
+        credentials = new NodeCredentials(paths, others);
+        installation = new Installation(bundles);
+        flags = new FlagRollout(paths, reports, repairs, System::nanoTime);
         runtime = new ContainerRuntime(paths);
-        daemons = new Daemons(paths);
+        daemons = new Daemons(paths, repairs);
         clients = new NodeClients(paths);
+        controlPlane = new LocalControlPlane(paths, others, daemons, clients, connection, fence, repairs);
     }
 
     /**
@@ -100,26 +94,55 @@ public final class LocalNode {
      * @return the root cause if the node is not fully working yet
      * @throws NotReadyException if the node has to wait for another node
      */
-    public Optional<String> reconcile(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
+    public Optional<String> reconcile(NodeSpec spec, RecoveryState recovery, String registry, PathChecks checks)
+            throws IOException {
         readiness = NodeReadiness.UNKNOWN;
-        reportedRecoveries.publish(recovery, member.epoch());
+        if (!isCurrent(recovery)) {
+            network.allowOtherApi(false);
+        }
+        controlPlane.publishRecovery(recovery);
+        Optional<String> ofComponents;
         try {
-            Optional<String> problem = step(spec, recovery, registry);
-            publish(spec, member.checkForgotten(recovery).orElse(problem.orElse("")));
-            return problem;
+            ofComponents = step(spec, recovery, registry);
+            if (ofComponents.isEmpty()) {
+                ofComponents = restartProxyIfBroken(checks);
+            }
         } catch (IOException e) {
-            boolean waitsForSeed =
-                    member.isJoining() || dueRecovery(spec, recovery).isPresent();
-            etcdState = waitsForSeed ? EtcdState.NO_QUORUM : EtcdState.UNKNOWN; // see ClusterHosts.quorumLost
+            checks.suspend();
+            controlPlane.roundFailed(spec, recovery);
             daemons.checkAgain();
             publish(spec, String.valueOf(e.getMessage()));
+            flags.observe(spec, Optional.of(String.valueOf(e.getMessage())), isCrashing(), daemons::isUpToDate);
             throw e;
         }
+        if (ofComponents.isPresent()) {
+            checks.suspend();
+        }
+        Optional<String> reported = ofComponents.or(() -> controlPlane.checkMembers(spec));
+        publish(spec, controlPlane.checkForgotten(recovery).orElse(reported.orElse("")));
+        Optional<String> problem = ofComponents.or(checks::verify);
+        flags.observe(spec, problem, isCrashing(), daemons::isUpToDate);
+        if (problem.isEmpty()) {
+            installation.deleteOtherVersions();
+        }
+        return problem;
+    }
+
+    /** Adds the progress of a change of the flags to the state of a node that works. */
+    public RoleState withFlags(RoleState state) {
+        if (state.state() != RoleState.State.RUNNING) {
+            return state;
+        }
+        return flags.pending()
+                .map(RoleState::starting)
+                .orElseGet(() -> flags.reversion()
+                        .map(cause -> state.with("The new flags were reverted: " + cause, FlagReport.FIX))
+                        .orElse(state));
     }
 
     private void publish(NodeSpec spec, String problem) {
         Map<String, ComponentState> states = daemons.states(spec.self().role());
-        reports.publish(new NodeReports.Report(states, etcdState, readiness.leaseRenewed(), problem));
+        reports.publish(new NodeReports.Report(states, controlPlane.etcdState(), readiness.leaseRenewed(), problem));
     }
 
     private Optional<String> step(NodeSpec spec, RecoveryState recovery, String registry) throws IOException {
@@ -128,139 +151,113 @@ public final class LocalNode {
         if (spec.bootstraps()) {
             credentials.update(spec); // the other nodes are waiting for the keys
         }
-        Bundles.Programs current = install(spec);
+        Bundles.Programs programs = installation.unpack(spec);
+        NodeConfiguration files = NodeConfiguration.of(spec, paths, lan, programs.manifest(), registry);
+        CommandLines commands = install(spec, programs, files);
         runtime.prepare();
-        NodeConfiguration files = NodeConfiguration.write(spec, paths, lan, current.manifest(), registry);
-        Map<String, Object> values = files.values();
-        boolean containerd = daemons.get("containerd").run(current, values, files.containerd(), runtime::problem);
+        files.write();
+        boolean containerd = daemons.get("containerd").run(commands, files.containerd(), runtime::problem);
         credentials.update(spec);
         clients.connect(spec);
-        Optional<String> noApi = spec.isControlPlane()
-                ? runControlPlane(spec, recovery, current, values)
-                : clients.http().probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
+        Optional<String> noLocalApi = Optional.empty();
+        Optional<String> noApi;
+        if (spec.isControlPlane()) {
+            LocalControlPlane.Outcome local =
+                    controlPlane.run(spec, recovery, commands, activity -> publish(spec, activity));
+            noLocalApi = local.noApi();
+            network.allowOtherApi(!local.superseded() && isCurrent(recovery));
+            boolean usesAnother = noLocalApi.isPresent() && canUseAnotherApi(spec);
+            noApi = usesAnother ? Optional.empty() : noLocalApi;
+            if (noLocalApi.isEmpty()) {
+                connection.open();
+            }
+        } else {
+            noApi = clients.http().probe("/readyz").map(problem -> "The node is waiting for an API server: " + problem);
+        }
         if (noApi.isEmpty()) {
             restartAfterRestore(spec, recovery);
         }
+        runKubeletAndProxy(recovery, commands, files, containerd, noApi.isEmpty());
+        if (noApi.isEmpty() && daemons.get("kubelet").state() == ComponentState.RUNNING) {
+            readiness = NodeReadiness.read(
+                    clients.http(), spec.self().name(), programs.manifest().version(), Instant.now());
+        }
+        registerAgainIfDeleted(spec);
+        return (spec.isControlPlane() ? noLocalApi : noApi)
+                .or(() -> daemons.firstProblem(Daemons.ALL))
+                .or(readiness::problem);
+    }
+
+    /** Switches to the desired programs and flags once that is safe, and returns the resulting command lines. */
+    private CommandLines install(NodeSpec spec, Bundles.Programs programs, NodeConfiguration files) throws IOException {
+        NodeRole role = spec.self().role();
+        flags.advance(spec, next -> new CommandLines(programs, files.values(), next).findRejection(role));
+        CommandLines commands = new CommandLines(programs, files.values(), flags.current());
+        if (!installation.isActive()) {
+            installation.requireAccepted(commands, role);
+            controlPlane.prepareUpgrade(spec, programs.content());
+            installation.activate();
+        }
+        controlPlane.endUpgrade();
+        return commands;
+    }
+
+    /** Containers from before a restore must not become ready through the restored API of another node. */
+    private boolean isCurrent(RecoveryState recovery) throws IOException {
+        return controlPlane.hasRecovered(recovery.epoch()) && !containerEpochs.startedBeforeRestore(recovery);
+    }
+
+    /**
+     * Returns whether the pods of a control-plane node can run although its own etcd or API server is down. During an
+     * upgrade they wait, because a kubelet must not be newer than its API server.
+     */
+    private boolean canUseAnotherApi(NodeSpec spec) throws IOException {
+        boolean upgrading = !daemons.get("kubelet")
+                .supervisor()
+                .runningContent()
+                .map(running -> spec.assignment().content().equals(Optional.of(running)))
+                .orElse(true);
+        return !upgrading
+                && !network.kubeletServers(spec, reports.snapshot()).contains(spec.self())
+                && clients.http().probe("/readyz").isEmpty();
+    }
+
+    private void runKubeletAndProxy(
+            RecoveryState recovery, CommandLines commands, NodeConfiguration files, boolean containerd, boolean api)
+            throws IOException {
         if (Files.exists(PodNetwork.RULES_FLUSHED)) {
-            daemons.get("kube-proxy").stop();
+            Daemon proxy = daemons.get("kube-proxy");
+            if (proxy.supervisor().isRunning()) {
+                repairs.record("kube-proxy", "Restored the rules of the pod network, which had been removed");
+            }
+            proxy.stop();
             Files.delete(PodNetwork.RULES_FLUSHED);
         }
         // After a recovery, the kubelet and kube-proxy must discard what they have cached.
         String epoch = Long.toString(recovery.epoch());
-        run(
-                "kubelet",
-                containerd && noApi.isEmpty(),
-                values,
-                epoch + files.kubelet(),
-                "http://127.0.0.1:10248/healthz");
-        run("kube-proxy", noApi.isEmpty(), values, epoch, "http://127.0.0.1:10256/livez");
-        if (noApi.isEmpty() && spec.isControlPlane()) {
-            connection.open();
+        Daemon.Probe kubelet = clients.probe("http://127.0.0.1:10248/healthz");
+        daemons.runIf(containerd && api, "kubelet", commands, epoch + files.kubelet(), kubelet);
+        daemons.runIf(api, "kube-proxy", commands, epoch, clients.probe("http://127.0.0.1:10256/livez"));
+    }
+
+    /** A new kube-proxy rewrites its rules without interrupting the Services that work. */
+    private Optional<String> restartProxyIfBroken(PathChecks checks) throws IOException {
+        Optional<String> failure = checks.proxyFailure();
+        if (failure.isEmpty() || !repairs.tryBegin("kube-proxy")) {
+            return Optional.empty();
         }
-        if (noApi.isEmpty() && daemons.get("kubelet").state() == ComponentState.RUNNING) {
-            readiness = NodeReadiness.read(
-                    clients.http(), spec.self().name(), current.manifest().version(), Instant.now());
-        }
-        registerAgainIfDeleted(spec);
-        Optional<String> problem = noApi.or(() -> daemons.firstProblem(Daemons.ALL))
-                .or(readiness::problem)
-                .or(() -> NodeReadiness.checkDns(spec));
-        if (problem.isEmpty()) {
-            FileTree.keepOnly(current.directory());
-        }
-        return problem;
+        daemons.get("kube-proxy").stop();
+        repairs.record("kube-proxy", "Restarted kube-proxy. " + failure.get());
+        return Optional.of("Restarting kube-proxy. " + failure.get());
     }
 
     private void registerAgainIfDeleted(NodeSpec spec) throws IOException {
         registration.observe(readiness, spec.isLeaving(spec.self()));
         if (registration.isOverdue()) {
-            LOG.warn("The Node object of this host is missing; restarting the kubelet so that it registers again");
             daemons.get("kubelet").stop();
             registration.recordRestart();
+            repairs.record("kubelet", "Restarted the kubelet, because the Node object of this host was missing");
         }
-    }
-
-    private Optional<Recovery> dueRecovery(NodeSpec spec, RecoveryState recovery) {
-        return spec.isControlPlane() ? recovery.latest().filter(member::needs) : Optional.empty();
-    }
-
-    /** Unpacks the desired version. Before an upgrade replaces a working etcd, takes a snapshot. */
-    private Bundles.Programs install(NodeSpec spec) throws IOException {
-        Digest content = spec.assignment().content().orElseThrow();
-        Bundles.Programs current = programs;
-        if (current == null || !current.content().equals(content)) {
-            current = bundles.unpack(content, spec.self().role());
-            ProcessSupervisor old = daemons.get("etcd").supervisor();
-            if (old.isRunning() && !old.runningContent().equals(Optional.of(content))) {
-                clients.connect(spec);
-                EtcdState state = etcd().status().state();
-                boolean costsQuorum =
-                        UpgradeRules.restartCostsQuorum(spec, reports.snapshot().running(spec, "etcd"));
-                etcdUpgrade.prepare(state, costsQuorum, System.nanoTime());
-            }
-            bundles.activate(current);
-            programs = current;
-        }
-        etcdUpgrade.reset();
-        return current;
-    }
-
-    private Optional<String> runControlPlane(
-            NodeSpec spec, RecoveryState recovery, Bundles.Programs current, Map<String, Object> values)
-            throws IOException {
-        Optional<Recovery> due = dueRecovery(spec, recovery);
-        if (due.isPresent()) {
-            connection.close();
-            daemons.stop(Daemons.CONTROL_PLANE);
-            if (etcdState.hasQuorum()) { // the last report must not stand while a large database is restored
-                etcdState = EtcdState.UNKNOWN;
-                publish(spec, "Recovering etcd");
-            }
-            member.recover(spec, due.get(), current, snapshots);
-        } else {
-            rejoinIfRemoved(spec);
-        }
-        etcdState = EtcdState.UNKNOWN;
-        member.configure(spec, daemons.get("etcd"));
-        boolean stored = daemons.get("etcd").run(current, values, "", () -> checkEtcd(spec));
-        reportedRecoveries.update(spec);
-        Optional<String> superseded = reportedRecoveries.checkSuperseded(spec, recovery, member.epoch());
-        boolean served = run("kube-apiserver", stored && superseded.isEmpty(), values, "", "/readyz");
-        run("kube-controller-manager", served, values, "", "https://127.0.0.1:10257/healthz");
-        run("kube-scheduler", served, values, "", "https://127.0.0.1:10259/healthz");
-        // A takeover can bring back a recovery that this node skips. The workers must not restart for that one.
-        if (served && member.isCurrent(recovery.epoch())) {
-            reports.publishEpoch(recovery.epoch());
-        }
-        return superseded.or(() -> daemons.firstProblem(List.of("etcd", "kube-apiserver")));
-    }
-
-    private void rejoinIfRemoved(NodeSpec spec) throws IOException {
-        member.checkRemoval(spec, daemons.get("etcd").state() == ComponentState.FAILED);
-        if (member.isRemoved()) {
-            connection.close();
-            daemons.stop(Daemons.CONTROL_PLANE);
-            member.rejoin(spec);
-        }
-    }
-
-    private Optional<String> checkEtcd(NodeSpec spec) throws IOException {
-        Etcd.MemberStatus status = etcd().status();
-        etcdState = status.state();
-        if (status.memberId().isPresent()) {
-            member.recordId(status.memberId().get());
-        }
-        return member.advance(spec, etcdState, fence);
-    }
-
-    private boolean run(String name, boolean allowed, Map<String, Object> values, String configuration, String health)
-            throws IOException {
-        Daemon.Probe probe = () -> clients.http().probe(health);
-        if (allowed) {
-            return daemons.get(name).run(Objects.requireNonNull(programs), values, configuration, probe);
-        }
-        daemons.get(name).hold(probe);
-        return false;
     }
 
     /**
@@ -270,7 +267,9 @@ public final class LocalNode {
     private void restartAfterClockJump() throws IOException {
         BootTime bootTime = BootTime.measure();
         if (bootTime.hasJumped()) {
-            LOG.warn("The clock has jumped by {} s; restarting Kubernetes on this node", bootTime.jump());
+            repairs.record(
+                    "clock",
+                    "Restarting Kubernetes on this node, because the clock has jumped by " + bootTime.jump() + " s");
             if (bootTime.jump() < 0) {
                 stopContainers();
             }
@@ -291,7 +290,7 @@ public final class LocalNode {
             return;
         }
         boolean restoredApiResponds = spec.isControlPlane()
-                ? member.isCurrent(epoch)
+                ? controlPlane.hasRecovered(epoch)
                 : reports.snapshot().hasServed(spec, epoch);
         if (restoredApiResponds) {
             String activity = "Restarting the containers, because etcd was restored";
@@ -306,7 +305,7 @@ public final class LocalNode {
     /** Stops the containers gracefully, and then the daemons. With {@code erase}, only the volumes remain. */
     public void stop(boolean erase) throws IOException {
         reports.withdraw();
-        etcdUpgrade.reset();
+        controlPlane.endUpgrade();
         connection.close();
         network.releaseVirtualIp();
         stopContainers();
@@ -330,8 +329,7 @@ public final class LocalNode {
 
     /** Stops supervising, but leaves everything running. */
     public void detach() throws IOException {
-        snapshots.close();
-        etcdUpgrade.reset();
+        controlPlane.detach();
         connection.close();
         clients.close();
         daemons.detach();
@@ -367,16 +365,7 @@ public final class LocalNode {
         return credentials.keys().orElseThrow(() -> new NotReadyException("The cluster's keys are not available yet"));
     }
 
-    public EtcdSnapshots snapshots() {
-        return snapshots;
-    }
-
-    public boolean hasEtcdData() {
-        return member.hasCompleteData();
-    }
-
-    /** Returns whether this node's etcd has completed the recovery. */
-    public boolean hasRecovered(long epoch) {
-        return member.isCurrent(epoch);
+    public LocalControlPlane controlPlane() {
+        return controlPlane;
     }
 }

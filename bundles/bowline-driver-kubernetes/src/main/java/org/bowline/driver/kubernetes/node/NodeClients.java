@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeClients {
     private final NodePaths paths;
     private @Nullable NodeHttpClient http;
-    private String nodeName = ""; // a worker's certificate names its node
+    private String nodeName = ""; // the certificate names the node
     private volatile @Nullable Etcd etcd;
 
     NodeClients(NodePaths paths) {
@@ -31,8 +31,7 @@ final class NodeClients {
         }
         if (!nodeName.equals(spec.self().name())) {
             NodeHttpClient previous = http;
-            String certificate = spec.isControlPlane() ? "admin.crt" : "kubelet.crt";
-            http = new NodeHttpClient(spec.localApi(), NodePaths.CONFIG, "ca.crt", certificate);
+            http = new NodeHttpClient(spec.kubeletApi(), NodePaths.CONFIG, "ca.crt", "kubelet.crt");
             nodeName = spec.self().name();
             if (previous != null) {
                 previous.close();
@@ -43,6 +42,11 @@ final class NodeClients {
     /** Returns the client for the API server and for health checks. Requires {@link #connect}. */
     NodeHttpClient http() {
         return Objects.requireNonNull(http);
+    }
+
+    /** Returns a health check of an absolute URL. */
+    Daemon.Probe probe(String url) {
+        return () -> http().probe(url);
     }
 
     Etcd etcd() throws NotReadyException {

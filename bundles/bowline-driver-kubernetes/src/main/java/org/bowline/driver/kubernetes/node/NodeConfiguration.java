@@ -2,12 +2,10 @@ package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.driver.kubernetes.client.HostPrograms;
@@ -24,18 +22,18 @@ import org.bowline.driver.kubernetes.network.PodNetwork;
  * @param containerd the text of containerd's configuration file
  * @param kubelet the text of the kubelet's configuration file
  */
-record NodeConfiguration(Map<String, Object> values, String containerd, String kubelet) {
+record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String containerd, String kubelet) {
     private static final int CAP_SYS_RESOURCE = 24; // see capabilities(7)
     private static final int OOM_SCORE = -999; // the kubelet's default; pods are killed before daemons
 
     /**
-     * Writes the files that every node needs, if they are missing or differ. Called in every round, because the inputs
-     * include the host's name servers and MTU.
+     * Returns the current configuration. Called in every round, because the inputs include the host's name servers and
+     * MTU.
      *
      * @param registry the address of this host's registry
      */
-    static NodeConfiguration write(
-            NodeSpec spec, NodePaths paths, Lan lan, KubernetesManifest manifest, String registry) throws IOException {
+    static NodeConfiguration of(NodeSpec spec, NodePaths paths, Lan lan, KubernetesManifest manifest, String registry)
+            throws IOException {
         boolean mayLowerOomScore = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .anyMatch(line -> line.startsWith("CapEff:")
                         && new BigInteger(line.substring(7).strip(), 16).testBit(CAP_SYS_RESOURCE));
@@ -68,6 +66,9 @@ record NodeConfiguration(Map<String, Object> values, String containerd, String k
                                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                                 .count()
                         > 1);
+        values.put("nodeGracePeriod", spec.nodeGracePeriod().toSeconds() + "s");
+        values.put("cluster", spec.assignment().cluster());
+        values.put("peerUrl", spec.etcdPeerUrl(spec.self()));
         values.put("systemd", ContainerRuntime.hasSystemd());
         values.put("cgroupDriver", ContainerRuntime.hasSystemd() ? "systemd" : "cgroupfs");
         values.put("restrictOomScore", !mayLowerOomScore);
@@ -80,13 +81,16 @@ record NodeConfiguration(Map<String, Object> values, String containerd, String k
         values.put("disableAppArmor", HostPrograms.find("apparmor_parser").isEmpty());
         values.put("resolvConf", resolvers.servers().isEmpty() ? "" : NodePaths.CONFIG.resolve("resolv.conf"));
         String containerd = Templates.render("containerd.toml", values);
-        String kubelet = Templates.render("kubelet.yaml", values);
+        return new NodeConfiguration(values, resolvers, containerd, Templates.render("kubelet.yaml", values));
+    }
+
+    /** Writes the files that every node needs, if they are missing or differ. */
+    void write() throws IOException {
         NodePaths.writeConfig("resolv.conf", resolvers.resolvConf());
         NodePaths.writeForDns(resolvers.corefile());
         NodePaths.writeConfig("containerd.toml", containerd);
         NodePaths.writeConfig("kubelet.yaml", kubelet);
         NodePaths.writeConfig("registries/_default/hosts.toml", Templates.render("hosts.toml", values));
         NodePaths.writeConfig("cni/10-bowline.conflist", Templates.render("cni.json", values));
-        return new NodeConfiguration(values, containerd, kubelet);
     }
 }

@@ -1,9 +1,6 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.driver.kubernetes.client.NodeHttpClient;
-import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +20,6 @@ record NodeReadiness(boolean leaseRenewed, Optional<String> problem) {
     private static final String NOT_REPORTED = "The kubelet has not reported to the API server yet";
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
     private static final Duration LEASE_DURATION = Duration.ofSeconds(40); // the kubelet's default
-    private static final int DNS_TIMEOUT = 2000; // ms
 
     static final NodeReadiness UNKNOWN = new NodeReadiness(false, Optional.of(NOT_REPORTED));
     static final NodeReadiness UNREGISTERED =
@@ -78,15 +73,5 @@ record NodeReadiness(boolean leaseRenewed, Optional<String> problem) {
         }
         return ready.filter(condition -> !condition.status().equals("True"))
                 .map(condition -> "The node is not Ready: " + Objects.requireNonNullElse(condition.message(), ""));
-    }
-
-    /** Calls a pod through a Service, which needs the whole node to work. */
-    static Optional<String> checkDns(NodeSpec spec) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(spec.config().dnsAddress(), 53), DNS_TIMEOUT);
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("Cluster DNS does not respond on this node yet");
-        }
     }
 }

@@ -1,13 +1,15 @@
 package org.bowline.driver.kubernetes.node;
 
-import java.nio.file.Files;
-import java.util.List;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.nio.file.Path;
 import java.nio.charset.StandardCharsets;
-import org.bowline.driver.kubernetes.model.Subnet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bowline.driver.kubernetes.model.Subnet;
+
 /**
  * The host's DNS configuration, as far as pods can use it.
  *
@@ -16,6 +18,8 @@ import java.util.stream.Collectors;
  */
 record Resolvers(List<String> servers, List<String> search) {
     private static final int MAX_SERVERS = 3; // as in resolv.conf(5)
+    private static final int MAX_DOMAINS = 6;
+    private static final Pattern DOMAIN = Pattern.compile("(?=.{1,200}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*");
 
     /** With systemd-resolved, {@code /etc/resolv.conf} names only its local stub. */
     static Resolvers ofHost() throws IOException {
@@ -41,8 +45,11 @@ record Resolvers(List<String> servers, List<String> search) {
                 .filter(server -> Subnet.isAddress(server) && !server.startsWith("127."))
                 .limit(MAX_SERVERS)
                 .toList();
-        List<String> domains =
-                search.stream().filter(domain -> domain.matches("\\w[\\w.-]*")).toList();
+        List<String> domains = search.stream()
+                .map(domain -> domain.replaceFirst("\\.$", ""))
+                .filter(DOMAIN.asMatchPredicate())
+                .limit(MAX_DOMAINS)
+                .toList();
         return new Resolvers(usable, usable.isEmpty() ? List.of() : domains);
     }
 
@@ -53,8 +60,16 @@ record Resolvers(List<String> servers, List<String> search) {
         return nameServers + (search.isEmpty() ? "" : "search " + String.join(" ", search) + "\n");
     }
 
-    /** Returns the part of CoreDNS's configuration for names outside the cluster. */
+    /**
+     * Returns the part of CoreDNS's configuration for names outside the cluster. A pod appends each search domain even
+     * to a Service's full name before it tries that name, and such a query must not depend on the host's servers.
+     */
     String corefile() {
-        return servers.isEmpty() ? "# The host has no name server.\n" : "forward . " + String.join(" ", servers) + "\n";
+        if (servers.isEmpty()) {
+            return "# The host has no name server.\n";
+        }
+        String zones = search.stream().map(domain -> " cluster.local." + domain).collect(Collectors.joining());
+        String local = zones.isEmpty() ? "" : "template IN ANY" + zones + " {\n  rcode NXDOMAIN\n}\n";
+        return local + "forward . " + String.join(" ", servers) + "\n";
     }
 }

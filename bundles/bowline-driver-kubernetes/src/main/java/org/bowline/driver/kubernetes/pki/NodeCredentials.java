@@ -101,8 +101,8 @@ public final class NodeCredentials {
         }
         NodePaths.writeConfig("ca.crt", certificates.ca());
         NodePaths.writeConfig("kubelet-server.crt", certificates.kubeletServer());
-        writeClient(spec, "kubelet", spec.localApi(), certificates.ca(), certificates.kubelet());
-        writeClient(spec, "kube-proxy", spec.localApi(), certificates.ca(), certificates.proxy());
+        writeClient(spec, "kubelet", spec.kubeletApi(), certificates.ca(), certificates.kubelet());
+        writeClient(spec, "kube-proxy", spec.kubeletApi(), certificates.ca(), certificates.proxy());
         NodePaths.writeConfig("issued-for", subject);
     }
 
@@ -168,12 +168,12 @@ public final class NodeCredentials {
             writeClient(
                     spec,
                     daemon,
-                    spec.localApi(),
+                    NodeSpec.LOCAL_API,
                     ca.pem(),
                     ca.issue(publicKey, "system:" + daemon, List.of(), List.of()));
         }
         String admin = ca.issue(publicKey, "bowline:agent", List.of("system:masters"), List.of());
-        writeClient(spec, "admin", spec.localApi(), ca.pem(), admin);
+        writeClient(spec, "admin", NodeSpec.LOCAL_API, ca.pem(), admin);
         writeClient(
                 spec,
                 "removed-nodes",

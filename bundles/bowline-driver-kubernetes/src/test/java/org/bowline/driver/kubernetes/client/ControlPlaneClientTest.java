@@ -25,8 +25,12 @@ class ControlPlaneClientTest {
         cluster.leaving.add(THIRD.host());
 
         assertThat(allowed(cluster.spec(FIRST), SECOND)).containsExactly(Operation.values());
-        assertThat(allowed(cluster.spec(FIRST), WORKER)).containsExactly(Operation.SIGN, Operation.STATUS);
-        assertThat(allowed(cluster.spec(FIRST), THIRD)).containsExactly(Operation.SIGN, Operation.STATUS);
-        assertThat(allowed(cluster.spec(WORKER), FIRST)).isEmpty();
+        assertThat(allowed(cluster.spec(FIRST), WORKER))
+                .containsExactly(Operation.SIGN, Operation.CHECK_TARGETS, Operation.STATUS);
+        assertThat(allowed(cluster.spec(FIRST), THIRD))
+                .containsExactly(Operation.SIGN, Operation.CHECK_TARGETS, Operation.STATUS);
+        assertThat(allowed(cluster.spec(WORKER), FIRST))
+                .containsExactly(Operation.CHECK_NETWORK, Operation.CHECK_VOLUME);
+        assertThat(allowed(cluster.spec(WORKER), WORKER)).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -16,9 +17,11 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +36,7 @@ import org.bowline.api.content.Images;
 import org.bowline.api.group.Commit;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.model.TestObjects;
@@ -199,6 +203,26 @@ class ClusterControllerApiIT {
         assertThat(api.nodes().list().getItems())
                 .extracting(node -> node.getMetadata().getName())
                 .containsExactly(SECOND.name(), THIRD.name());
+    }
+
+    @Test
+    void aRemovedNodeThatASnapshotShowsAsReadyIsDeletedOnceItsLeaseIsOld() throws IOException {
+        cluster.nodes.retainAll(List.of(FIRST));
+        Node restored = create(TestObjects.node(WORKER, "True"));
+        assertThatExceptionOfType(NotReadyException.class).isThrownBy(() -> updateNodes(restored));
+        create(new LeaseBuilder()
+                .withNewMetadata()
+                .withNamespace("kube-node-lease")
+                .withName(WORKER.name())
+                .endMetadata()
+                .withNewSpec()
+                .withRenewTime(ZonedDateTime.parse("2020-01-01T00:00:00Z"))
+                .endSpec()
+                .build());
+
+        updateNodes(restored);
+
+        assertThat(api.nodes().list().getItems()).isEmpty();
     }
 
     @Test

@@ -23,7 +23,11 @@ class ClusterConfigTest {
 
         assertThat(config)
                 .isEqualTo(new ClusterConfig(
-                        Optional.empty(), Subnet.of("172.28.0.0", 16), Subnet.of("172.29.0.0", 16), true));
+                        Optional.empty(),
+                        Subnet.of("172.28.0.0", 16),
+                        Subnet.of("172.29.0.0", 16),
+                        true,
+                        ComponentFlags.NONE));
     }
 
     @Test

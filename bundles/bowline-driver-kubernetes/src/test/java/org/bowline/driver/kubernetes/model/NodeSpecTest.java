@@ -5,6 +5,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
+import java.time.Duration;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.junit.jupiter.api.Test;
 
@@ -32,5 +33,15 @@ class NodeSpecTest {
                 .containsExactly(FIRST, SECOND);
         assertThat(TestNodes.spec(WORKER, Stage.LEAVING, Stage.JOINED).controlPlane())
                 .containsExactly(SECOND, FIRST);
+    }
+
+    @Test
+    void aSilentKubeletLosesItsPodsOnlyIfAnotherNodeCanRunThem() throws Exception {
+        TestCluster cluster = new TestCluster();
+        assertThat(cluster.spec(TestNodes.FIRST).nodeGracePeriod()).isLessThan(Duration.ofMinutes(1));
+
+        cluster.parameters.put("control-plane-workloads", "false");
+
+        assertThat(cluster.spec(TestNodes.FIRST).nodeGracePeriod()).isGreaterThan(Duration.ofDays(30));
     }
 }

@@ -1,12 +1,12 @@
 package org.bowline.driver.kubernetes.model;
 
-import java.time.Duration;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment;
@@ -76,6 +78,9 @@ public final class TestCluster {
         List.of(failed).forEach(name -> states.put(name, ComponentState.FAILED));
         String problem = failed.length == 0 ? "" : failed[0] + " has exited";
         reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, problem));
+        Map<CheckReport.Check, CheckReport.State> passed = Stream.of(CheckReport.Check.values())
+                .collect(Collectors.toMap(check -> check, check -> CheckReport.State.PASSED));
+        reports(node).publish(failed.length == 0 ? new CheckReport(passed, "", "", "", false) : CheckReport.NONE);
     }
 
     public void missHeartbeats(Peer node, Duration silence) {

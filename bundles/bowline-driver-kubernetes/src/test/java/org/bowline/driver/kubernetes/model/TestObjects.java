@@ -14,6 +14,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.Map;
 import org.bowline.api.cluster.Assignment.Peer;
 
@@ -120,6 +122,47 @@ public final class TestObjects {
                 .withImage(image)
                 .endContainer()
                 .endSpec()
+                .build();
+    }
+
+    /** Returns a Deployment that selects the label {@code app} with its name. */
+    public static Deployment deployment(String name, int ready, int desired) {
+        return new DeploymentBuilder()
+                .withMetadata(named(name))
+                .withNewSpec()
+                .withReplicas(desired)
+                .withNewSelector()
+                .addToMatchLabels("app", name)
+                .endSelector()
+                .endSpec()
+                .withNewStatus()
+                .withReadyReplicas(ready)
+                .endStatus()
+                .build();
+    }
+
+    /** Returns a ready pod of a {@link #deployment}, whose address ends with its node's number and its own. */
+    public static Pod replica(String app, int number, Peer node) {
+        return pod(app + "-" + number, node, "example.com/app:1")
+                .edit()
+                .editMetadata()
+                .addToLabels("app", app)
+                .addNewOwnerReference()
+                .withApiVersion("apps/v1")
+                .withKind("ReplicaSet")
+                .withName(app)
+                .withUid(app)
+                .withController(true)
+                .endOwnerReference()
+                .endMetadata()
+                .withNewStatus()
+                .withPhase("Running")
+                .withPodIP("10.244." + node.number() + "." + number)
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
                 .build();
     }
 }

@@ -23,6 +23,7 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
+import org.bowline.testkit.MemoryAudit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,7 @@ class EtcdMemberTest {
         Files.createDirectories(snapshots.file(""));
         Files.setPosixFilePermissions(
                 Files.writeString(root.resolve("etcdctl"), ETCDCTL), PosixFilePermissions.fromString("rwx------"));
-        daemon = new Daemon(paths, "etcd");
+        daemon = new Daemon(paths, "etcd", new Repairs(new MemoryAudit(FIRST.host()), System::nanoTime));
         controlPlane = new ControlPlaneClient(others.peers(), cluster.reports(FIRST));
     }
 
@@ -83,7 +84,7 @@ class EtcdMemberTest {
 
     /** Returns a new instance, as after a restart of the agent. */
     private EtcdMember member() throws IOException {
-        return new EtcdMember(paths, controlPlane, yaml -> config = yaml);
+        return new EtcdMember(paths, controlPlane, script -> config = script);
     }
 
     private EtcdMember recover(Recovery recovery) throws IOException {
@@ -97,7 +98,7 @@ class EtcdMemberTest {
     void theSeedRestoresItsOwnDatabaseAndKeepsTheOriginal() throws IOException {
         recover(KEEP).advance(spec, EtcdState.NO_QUORUM, fenced::add);
         member().configure(spec, daemon);
-        assertThat(config).contains("state: existing");
+        assertThat(config).contains("STATE=existing");
         assertThat(member().needs(KEEP)).isFalse();
         assertThat(member().isCurrent(7)).isFalse();
 
@@ -174,7 +175,7 @@ class EtcdMemberTest {
         recover(REJOIN).configure(spec, daemon);
         assertThat(log).doesNotExist();
         assertThat(logSetAside).hasContent("original");
-        assertThat(config).contains("admitted-members", "state: existing");
+        assertThat(config).contains("admitted-members", "STATE=existing");
 
         member().advance(spec, EtcdState.LEARNER, fenced::add);
         assertThat(others.requests).containsExactly("ADD_MEMBER 7", "PROMOTE_MEMBER 7");
@@ -296,11 +297,11 @@ class EtcdMemberTest {
         FileTree.delete(log.getParent());
         EtcdMember member = member();
         member.configure(new NodeSpec(spec.assignment(), spec.config(), Set.of(), true), daemon);
-        assertThat(config).contains("state: new");
+        assertThat(config).contains("STATE=new");
 
         member.configure(spec, daemon);
         member.configure(spec, daemon);
-        assertThat(config).contains("admitted-members", "state: existing");
+        assertThat(config).contains("admitted-members", "STATE=existing");
         assertThat(others.requests).containsExactly("ADD_MEMBER 0");
     }
 
@@ -317,16 +318,16 @@ class EtcdMemberTest {
         assertThat(isRemoved(member, spec, true)).isTrue();
 
         others.responds = false;
-        assertThatThrownBy(() -> member.rejoin(spec)).isInstanceOf(NotReadyException.class);
+        assertThatThrownBy(() -> member.rejoin(spec, "etcd.before-rejoin")).isInstanceOf(NotReadyException.class);
         assertThat(member.hasCompleteData()).isTrue();
 
         others.responds = true;
         assertThat(isRemoved(member, spec, false)).as("while etcd is stopped").isTrue();
-        member.rejoin(spec);
+        member.rejoin(spec, "etcd.before-rejoin");
         member.configure(spec, daemon);
         assertThat(paths.node().resolve("etcd.before-rejoin/member/snap/db")).hasContent("intact");
         assertThat(others.requests).containsExactly("MEMBERS 7", "MEMBERS 7", "ADD_MEMBER 7");
-        assertThat(config).contains("admitted-members", "state: existing");
+        assertThat(config).contains("admitted-members", "STATE=existing");
 
         createData();
         assertThat(isRemoved(member, spec, false)).isFalse();

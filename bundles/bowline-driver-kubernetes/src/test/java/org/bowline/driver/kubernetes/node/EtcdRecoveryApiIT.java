@@ -85,11 +85,11 @@ class EtcdRecoveryApiIT {
             files.put("etcdutl", files.get("etcd"));
         }
         var manifest = new KubernetesManifest(
-                older.version(), "amd64", "3.5.9", files, "registry.k8s.io/pause:1", older.dnsImage());
+                older.version(), "amd64", Map.of("etcd", "3.5.9"), files, "registry.k8s.io/pause:1", older.dnsImage());
         Peers none = TestServices.proxy(Peers.class, (self, method, arguments) -> {
             throw new AssertionError("the seed needs no other node");
         });
-        var member = new EtcdMember(paths, new ControlPlaneClient(none, cluster.reports(FIRST)), yaml -> {});
+        var member = new EtcdMember(paths, new ControlPlaneClient(none, cluster.reports(FIRST)), script -> {});
         member.recover(
                 cluster.spec(FIRST),
                 new Recovery(TestCluster.ID, 7, FIRST.host(), "", 0),

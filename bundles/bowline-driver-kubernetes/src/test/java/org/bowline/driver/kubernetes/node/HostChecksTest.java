@@ -27,7 +27,7 @@ class HostChecksTest {
         KubernetesManifest manifest = new KubernetesManifest(
                 "1.34.3",
                 architecture,
-                "3.5.9",
+                Map.of("etcd", "3.5.9"),
                 KubernetesManifest.REQUIRED.stream().collect(Collectors.toMap(name -> name, name -> program)),
                 "registry.k8s.io/pause:1",
                 "registry.k8s.io/coredns:1");

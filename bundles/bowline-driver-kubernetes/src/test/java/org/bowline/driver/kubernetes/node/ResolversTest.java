@@ -1,7 +1,9 @@
 package org.bowline.driver.kubernetes.node;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
 class ResolversTest {
     private static Resolvers parse(String text) {
         return Resolvers.parse(text.lines().toList());
@@ -17,12 +19,14 @@ class ResolversTest {
 
                 nameserver fe80::1%eth0
                 nameserver 192.0.2.2
-                search plant.example . example
+                search plant.example. . a..b example
                 """);
 
         assertThat(resolvers.resolvConf())
                 .isEqualTo("nameserver 192.0.2.1\nnameserver 192.0.2.2\nsearch plant.example example\n");
-        assertThat(resolvers.corefile()).isEqualTo("forward . 192.0.2.1 192.0.2.2\n");
+        assertThat(resolvers.corefile())
+                .contains(" cluster.local.plant.example cluster.local.example {")
+                .endsWith("forward . 192.0.2.1 192.0.2.2\n");
     }
 
     @Test

@@ -1,0 +1,107 @@
+package org.bowline.driver.kubernetes.model;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.ClusterParameter;
+
+/**
+ * The flags that an admin adds to those of Bowline.
+ *
+ * @param byComponent the words {@code --name} or {@code --name=value}, by program name; no list is empty
+ */
+public record ComponentFlags(Map<String, List<String>> byComponent) {
+    public static final ComponentFlags NONE = new ComponentFlags(Map.of());
+
+    private static final List<String> COMPONENTS = List.of(
+            "etcd",
+            "kube-apiserver",
+            "kube-controller-manager",
+            "kube-scheduler",
+            "containerd",
+            "kubelet",
+            "kube-proxy");
+    private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)(=.*)?");
+
+    /** These hide, move or endanger data, or replace Bowline's flags, while the node can still appear healthy. */
+    private static final Pattern UNSAFE = Pattern.compile("help|version|config|config-file|write-config-to|cleanup"
+            + "|wal-dir|force-new-cluster|unsafe-.*|discovery.*|initial-cluster.*|etcd-prefix|etcd-servers-overrides"
+            + "|storage-.*|root|root-dir|state|address|port|secure-port|bind-address|authorization-mode");
+
+    public ComponentFlags {
+        byComponent = Collections.unmodifiableMap(new TreeMap<>(byComponent));
+    }
+
+    /** Returns one parameter for each component. */
+    static List<ClusterParameter> form() {
+        return COMPONENTS.stream()
+                .map(component -> new ClusterParameter(
+                        parameter(component),
+                        "Additional flags of " + component,
+                        "Flags of the form --name=value, separated by spaces.",
+                        false,
+                        "",
+                        true,
+                        true))
+                .toList();
+    }
+
+    private static String parameter(String component) {
+        return component + "-flags";
+    }
+
+    /** @throws RefusedException {@code parameter-invalid}, naming the parameter and the flag */
+    static ComponentFlags parse(Map<String, String> parameters) throws RefusedException {
+        Map<String, List<String>> flags = new HashMap<>();
+        for (String component : COMPONENTS) {
+            String text = parameters.getOrDefault(parameter(component), "").strip();
+            if (!text.isEmpty()) {
+                List<String> words = List.of(text.split("\\s+"));
+                for (String word : words) {
+                    check(component, word);
+                }
+                flags.put(component, words);
+            }
+        }
+        return new ComponentFlags(flags);
+    }
+
+    private static void check(String component, String word) throws RefusedException {
+        Matcher flag = FLAG.matcher(word);
+        if (!flag.matches()) {
+            throw new RefusedException(
+                    ClusterConfig.INVALID,
+                    "%s must contain only words of the form --name=value, not '%s'"
+                            .formatted(parameter(component), word));
+        }
+        String name = flag.group(1);
+        boolean generated = Templates.source(component + ".args")
+                .lines()
+                .anyMatch(line -> line.equals("--" + name) || line.startsWith("--" + name + "="));
+        if (generated || UNSAFE.matcher(name).matches()) {
+            throw new RefusedException(
+                    ClusterConfig.INVALID,
+                    "%s cannot contain --%s, because Bowline depends on its value"
+                            .formatted(parameter(component), name));
+        }
+    }
+
+    public List<String> of(String component) {
+        return byComponent.getOrDefault(component, List.of());
+    }
+
+    /** Returns whether these flags differ from the earlier ones only by omissions. */
+    public boolean addsNothingTo(ComponentFlags earlier) {
+        return COMPONENTS.stream().allMatch(component -> earlier.of(component).containsAll(of(component)));
+    }
+
+    /** Returns a hash that is the same on every host, and small enough for presence. */
+    public int fingerprint() {
+        return byComponent.toString().hashCode();
+    }
+}
