@@ -5,15 +5,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
 
 /**
  * Measures how long Bowline and kubeadm take to create a cluster, and how long Bowline's cluster takes to recover from
- * the loss of each host. Run it with {@code itests/benchmark kubernetes}.
+ * the loss of a host. Run it with {@code itests/benchmark kubernetes}.
  */
 public final class KubernetesBenchmark {
     private static final String USAGE = """
@@ -22,13 +25,14 @@ public final class KubernetesBenchmark {
 
               kubeadm    time from the start of the image import until four nodes are Ready
               create     time from POST /cluster, with the bundle already synced, until four nodes are Ready
-              failover   powers off each host in turn; time until requests to a Service at the virtual IP stop
+              failover   powers off a random host 20 times; time until requests to a Service at the virtual IP stop
                          failing, and until the host's pod runs elsewhere
 
             KUBERNETES_BUNDLES names the output directory of itests/kubernetes-bundles
             (default ~/.cache/bowline/kubernetes).""";
     private static final List<String> PARTS = List.of("kubeadm", "create", "failover");
     private static final int NODES = 4;
+    private static final int POWER_CUTS = 20;
     private static final String PODS = "/api/v1/namespaces/default/pods?labelSelector=app%3Dhello";
 
     /** Long enough that a Service which still has one dead endpoint in four cannot pass by chance. */
@@ -74,7 +78,7 @@ public final class KubernetesBenchmark {
                 System.out.printf(Locale.ROOT, "Ratio of Bowline to kubeadm, until the nodes are Ready: %.2f%n", ratio);
             }
             if (parts.contains("failover")) {
-                benchmark.loseEachHost();
+                benchmark.loseRandomHosts();
             }
         } catch (IOException e) {
             System.err.println(site.diagnostics());
@@ -111,19 +115,25 @@ public final class KubernetesBenchmark {
         return times;
     }
 
-    private void loseEachHost() throws IOException {
+    private void loseRandomHosts() throws IOException {
         site.fetchKubeconfig();
         site.upload(Inputs.busybox());
         site.installHello(NODES);
         List<Agent> agents = site.agents();
-        for (Agent lost : agents) {
+        List<Duration> outages = new ArrayList<>();
+        while (outages.size() < POWER_CUTS) {
+            Agent lost = agents.get(ThreadLocalRandom.current().nextInt(NODES));
             try (ApiObserver api = observer(agents.get(lost == agents.get(0) ? 1 : 0))) {
                 spreadPods(api);
-                lose(lost, api);
+                outages.add(lose(lost, api));
             }
             site.powerOn(lost);
             site.awaitSettled();
         }
+        Collections.sort(outages);
+        System.out.printf(
+                "Last failed request in %d power cuts: median %s, maximum %s%n",
+                POWER_CUTS, seconds(outages.get(POWER_CUTS / 2)), seconds(outages.get(POWER_CUTS - 1)));
     }
 
     /** Ensures that each node has one pod. Kubernetes does not move pods back to a node that has returned. */
@@ -150,7 +160,8 @@ public final class KubernetesBenchmark {
                                 == NODES);
     }
 
-    private void lose(Agent lost, ApiObserver api) throws IOException {
+    /** Returns the time until the last failed request. */
+    private Duration lose(Agent lost, ApiObserver api) throws IOException {
         String address = site.host(lost).address();
         String role = site.agents().indexOf(lost) < 3 ? "control plane" : "worker";
         try (RequestLoad load = new RequestLoad(site.virtualIp(), 80)) {
@@ -176,6 +187,7 @@ public final class KubernetesBenchmark {
                     load.failures().size() - earlierFailures,
                     seconds(load.failingAfter(off)),
                     seconds(Duration.between(off, moved)));
+            return load.failingAfter(off);
         }
     }
 

@@ -232,6 +232,9 @@ class KubernetesIT extends KubernetesScenario {
                     .extracting(workload -> workload.path("ready").asInt())
                     .containsExactly(0);
         });
+        // The nodes notice the loss before the group does, and only then does a removal skip the move of the data.
+        eventually(() -> assertThat(ClusterCalls.current(edge(1)).findValuesAsText("state"))
+                .contains("away"));
     }
 
     private JsonNode listedVolume() throws IOException {

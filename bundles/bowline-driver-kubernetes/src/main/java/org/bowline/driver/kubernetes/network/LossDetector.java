@@ -1,19 +1,20 @@
 package org.bowline.driver.kubernetes.network;
 
-import org.bowline.api.cluster.NodeRole;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
-import org.bowline.api.identity.HostId;
+import java.util.Map;
 import java.util.Set;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.PresenceReport;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.bowline.driver.kubernetes.model.Subnet;
-import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.api.peers.PresenceReport;
-import java.util.Collection;
-import java.time.Duration;
-import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Finds the hosts that are <em>lost</em>: their agents miss heartbeats, and their kernels do not respond either. A dead
  * or overloaded agent alone changes nothing. Thread-safe.

@@ -2,14 +2,11 @@ package org.bowline.driver.kubernetes.network;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
-import org.bowline.driver.kubernetes.model.Subnet;
 
 /** Keeps this node's network in line with the hosts that are not {@linkplain LossDetector lost}. Thread-safe. */
 public final class NodeNetwork {
@@ -17,6 +14,7 @@ public final class NodeNetwork {
     private final PodNetwork pods = new PodNetwork();
     private final VirtualIp virtualIp;
     private final LossDetector losses;
+    private volatile boolean mayUseOtherApi;
 
     public NodeNetwork(NodeReports reports) {
         this.reports = reports;
@@ -49,17 +47,35 @@ public final class NodeNetwork {
         List<Peer> alive = spec.controlPlane().stream()
                 .filter(node -> !lost.contains(node))
                 .toList();
-        List<Peer> servers = Stream.of(reports.snapshot().running(spec, "kube-apiserver"), alive, spec.controlPlane())
-                .filter(nodes -> !nodes.isEmpty())
+        NodeReports.Snapshot nodes = reports.snapshot();
+        List<Peer> servers = Stream.of(nodes.running(spec, "kube-apiserver"), alive, spec.controlPlane())
+                .filter(candidates -> !candidates.isEmpty())
                 .findFirst()
                 .orElseThrow(() -> new NotReadyException("No control-plane node has an IPv4 address"));
-        pods.update(
-                spec,
-                lan,
-                servers.stream().map(Peer::address).toList(),
-                lost.stream().map(Peer::address).collect(Collectors.toSet()));
+        List<Peer> forKubelet = spec.isControlPlane() ? kubeletServers(spec, nodes) : servers;
+        pods.update(spec, lan, new ApiServers(addresses(servers), addresses(forKubelet), addresses(lost)));
         virtualIp.update(spec, lan);
         return lan;
+    }
+
+    /** Sets whether the kubelet of this control-plane node may use other API servers. At first it may not. */
+    public void allowOtherApi(boolean allowed) {
+        mayUseOtherApi = allowed;
+    }
+
+    /**
+     * Returns the API servers for the kubelet of a control-plane node: its own, or else those of the same etcd. Two
+     * nodes that have each recovered on their own have different ones.
+     */
+    public List<Peer> kubeletServers(NodeSpec spec, NodeReports.Snapshot nodes) {
+        List<Peer> working = nodes.running(spec, "kube-apiserver").stream()
+                .filter(node -> nodes.recoveryOf(node).equals(nodes.recoveryOf(spec.self())))
+                .toList();
+        return mayUseOtherApi && !working.isEmpty() && !working.contains(spec.self()) ? working : List.of(spec.self());
+    }
+
+    private static List<String> addresses(List<Peer> nodes) {
+        return nodes.stream().map(Peer::address).toList();
     }
 
     /** Removes everything that {@link #update} has added. */

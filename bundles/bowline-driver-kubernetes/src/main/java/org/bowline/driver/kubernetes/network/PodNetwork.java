@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -32,21 +32,21 @@ public final class PodNetwork {
     /** Exists if kube-proxy must be restarted. It would notice that its rules are gone only at its hourly resync. */
     public static final Path RULES_FLUSHED = NodePaths.CONFIG.resolve("rules-flushed");
 
+    /** Marks a check's packets that must reach the holder of the virtual IP. RFC 2474 reserves it for local use. */
+    public static final int VIA_LAN_DSCP = 7;
+
     private static final String ROUTE_PROTOCOL = "177"; // marks our routes; not assigned in /etc/iproute2/rt_protos
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
+    private static final String SYN_SENT_SECONDS = "3"; // a later retransmission creates a new entry
     private static final String FORWARD_COMMENT = "bowline-pods";
+    private static final String RESET_API = "tcp dport " + NodeSpec.API_PORT + " reject with tcp reset";
 
     private final Backoff checks = new Backoff(System::nanoTime, CHECK_INTERVAL, CHECK_INTERVAL);
     private String appliedRoutes = "";
     private String appliedRules = "";
 
-    /**
-     * Applies what has changed, and repairs what has been removed, for example by a firewall reload.
-     *
-     * @param apiServers the addresses of the API servers to use; not empty
-     * @param lost the addresses of the hosts that are lost
-     */
-    void update(NodeSpec spec, Lan lan, List<String> apiServers, Set<String> lost) throws IOException {
+    /** Applies what has changed, and repairs what has been removed, for example by a firewall reload. */
+    void update(NodeSpec spec, Lan lan, ApiServers apiServers) throws IOException {
         String routes = routes(spec, lan);
         if (checks.isDue()) {
             checks.pauseFor(CHECK_INTERVAL);
@@ -56,7 +56,7 @@ public final class PodNetwork {
             applyRoutes(spec, routes);
             appliedRoutes = routes;
         }
-        String rules = rules(spec, apiServers, lost);
+        String rules = rules(spec, apiServers);
         if (!rules.equals(appliedRules)) {
             NodePaths.writeConfig("rules.nft", rules);
             HostPrograms.run("nft", "-f", NodePaths.CONFIG.resolve("rules.nft"));
@@ -85,7 +85,20 @@ public final class PodNetwork {
                 Files.writeString(setting, "1");
             }
         }
+        shortenUnansweredConnections();
         allowForwarding(spec);
+    }
+
+    /**
+     * The kernel remembers the pod of an unanswered connection for two minutes, and kube-proxy deletes only UDP
+     * entries. A client that uses the same source port again in that time would be sent to the lost pod again. The
+     * setting appears with the first NAT rule.
+     */
+    private static void shortenUnansweredConnections() throws IOException {
+        Path timeout = Path.of("/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_sent");
+        if (Files.exists(timeout) && !Files.readAllLines(timeout).contains(SYN_SENT_SECONDS)) {
+            Files.writeString(timeout, SYN_SENT_SECONDS);
+        }
     }
 
     /** Docker sets the FORWARD policy to DROP, and an accept in our own table cannot override that. */
@@ -147,43 +160,53 @@ public final class PodNetwork {
     }
 
     /** Returns the input for {@code nft -f}, which replaces the table atomically. */
-    static String rules(NodeSpec spec, List<String> apiServers, Set<String> lost) {
+    static String rules(NodeSpec spec, ApiServers apiServers) {
+        Map<String, Object> values = new HashMap<>();
+        values.put("podRange", spec.config().pods());
+        String api = "ip daddr " + spec.config().apiAddress();
+        List<String> targets = apiServers.forKubelet();
+        values.put("balanceLocal", api + " tcp dport 443 " + balance(targets));
+        List<String> down = spec.controlPlane().stream()
+                .map(Peer::address)
+                .filter(apiServers.lost()::contains)
+                .filter(ip -> !targets.contains(ip))
+                .toList();
+        values.put("resetLost", down.isEmpty() ? "" : "ip daddr " + set(down) + " " + RESET_API);
+        String elsewhere = "ct original " + api + " ip daddr != " + set(targets);
+        values.put("resetOthers", spec.isControlPlane() ? elsewhere + " " + RESET_API : "");
+        values.putAll(virtualIpRules(spec, apiServers.forUsers()));
+        return Templates.render("rules.nft", values);
+    }
+
+    private static Map<String, String> virtualIpRules(NodeSpec spec, List<String> apiServers) {
+        Optional<String> address = spec.config().virtualIp();
+        Optional<String> api = address.filter(ip -> spec.isControlPlane())
+                .map(ip -> "ip daddr " + ip + " tcp dport " + NodeSpec.API_PORT);
+        // The virtual IP stays while the local API server restarts, because moving it would break every connection.
+        boolean forwardsApi = !apiServers.contains(spec.self().address());
+        return Map.of(
+                "checkViaLan",
+                address.map(ip ->
+                                "iifname %s ip daddr %s ip dscp %d dnat to %s".formatted(BRIDGE, ip, VIA_LAN_DSCP, ip))
+                        .orElse(""),
+                "balanceVirtualIp",
+                api.filter(match -> forwardsApi)
+                        .map(match -> match + " " + balance(apiServers))
+                        .orElse(""),
+                "masqueradeVirtualIp",
+                api.map(match -> "ct status dnat ct original " + match + " masquerade")
+                        .orElse(""));
+    }
+
+    private static String balance(List<String> apiServers) {
         String targets = IntStream.range(0, apiServers.size())
                 .mapToObj(i -> i + " : " + apiServers.get(i))
                 .collect(Collectors.joining(", "));
-        String balance =
-                "dnat to numgen inc mod %d map { %s } : %d".formatted(apiServers.size(), targets, NodeSpec.API_PORT);
-        // The virtual IP stays while the local API server restarts, because moving it would break every connection.
-        Optional<String> virtualIp = spec.config().virtualIp().filter(ip -> spec.isControlPlane());
-        List<String> down = spec.controlPlane().stream()
-                .map(Peer::address)
-                .filter(lost::contains)
-                .filter(ip -> !apiServers.contains(ip))
-                .toList();
-        return Templates.render(
-                "rules.nft",
-                Map.of(
-                        "podRange", spec.config().pods(),
-                        "balanceLocal",
-                                spec.isControlPlane()
-                                        ? ""
-                                        : "ip daddr " + spec.config().apiAddress() + " tcp dport 443 " + balance,
-                        "balanceVirtualIp",
-                                virtualIp
-                                        .filter(ip ->
-                                                !apiServers.contains(spec.self().address()))
-                                        .map(ip -> "ip daddr " + ip + " tcp dport " + NodeSpec.API_PORT + " " + balance)
-                                        .orElse(""),
-                        "masqueradeVirtualIp",
-                                virtualIp
-                                        .map(ip -> "ct status dnat ct original ip daddr " + ip + " tcp dport "
-                                                + NodeSpec.API_PORT + " masquerade")
-                                        .orElse(""),
-                        "resetLost",
-                                down.isEmpty()
-                                        ? ""
-                                        : "ip daddr { " + String.join(", ", down) + " } tcp dport " + NodeSpec.API_PORT
-                                                + " reject with tcp reset"));
+        return "dnat to numgen inc mod %d map { %s } : %d".formatted(apiServers.size(), targets, NodeSpec.API_PORT);
+    }
+
+    private static String set(List<String> addresses) {
+        return "{ " + String.join(", ", addresses) + " }";
     }
 
     /** Removes the bridge, the routes and all rules, including those of kube-proxy. Can be repeated. */
@@ -200,7 +223,7 @@ public final class PodNetwork {
             HostPrograms.run("ip", "link", "delete", BRIDGE);
         }
         HostPrograms.run("ip", "route", "flush", "proto", ROUTE_PROTOCOL);
-        for (String table : List.of("ip bowline", "ip kube-proxy", "ip6 kube-proxy")) {
+        for (String table : List.of("ip bowline", "ip bowline-handover", "ip kube-proxy", "ip6 kube-proxy")) {
             HostPrograms.run("nft", "add table " + table + "; delete table " + table);
         }
         for (String rule : forwardChain()

@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.Templates;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,7 @@ final class VirtualIp {
     private final NodeReports reports;
     private List<?> neighbours = List.of();
     private int announcementsLeft;
+    private Optional<Peer> previousHolder = Optional.empty();
 
     VirtualIp(NodeReports reports) {
         this.reports = reports;
@@ -46,12 +50,16 @@ final class VirtualIp {
             return;
         }
         String address = desired.get();
+        previousHolder = election.rivals().stream().findFirst().or(() -> previousHolder);
         boolean held = Lan.of(address).isPresent();
         if (!held
                 && election.mayAcquire()
                 && !HostProbe.silent(List.of(address)).isEmpty()) {
+            previousHolder.filter(nodes::isReachable).ifPresent(node -> forwardOpenConnections(address, node, lan));
+            previousHolder = Optional.empty();
             NodePaths.writeConfig(ADDED.getFileName().toString(), address);
             HostPrograms.run("ip", "address", "add", address + "/32", "dev", lan.device());
+            forgetNeighbour(address);
             LOG.info("This host now holds the virtual IP {}", address);
             held = true;
             announcementsLeft = ANNOUNCEMENTS;
@@ -70,6 +78,18 @@ final class VirtualIp {
         }
     }
 
+    /** Keeps the connections alive that a holder had when it released the address, for as long as it is running. */
+    private static void forwardOpenConnections(String address, Peer previous, Lan lan) {
+        Map<String, String> values =
+                Map.of("virtualIp", address, "previous", previous.address(), "device", lan.device());
+        try {
+            NodePaths.writeConfig("handover.nft", Templates.render("handover.nft", values));
+            HostPrograms.run("nft", "-f", NodePaths.CONFIG.resolve("handover.nft"));
+        } catch (IOException e) { // for example, the kernel lacks nft_dup_ipv4
+            LOG.warn("The open connections to the virtual IP will be reset: {}", e.getMessage());
+        }
+    }
+
     /**
      * Sends a gratuitous ARP request without needing arping. With {@code arp_notify}, the kernel sends one for each
      * address whenever the interface's broadcast address is set, even to the value that it already has.
@@ -83,6 +103,11 @@ final class VirtualIp {
         } finally {
             Files.writeString(notify, before);
         }
+    }
+
+    /** The holder uses the ARP entry for its own address to detect a conflict. */
+    private static void forgetNeighbour(String address) throws IOException {
+        HostPrograms.run("ip", "neighbour", "flush", "to", address);
     }
 
     private static Optional<String> added() throws IOException {
@@ -101,6 +126,7 @@ final class VirtualIp {
                     address.get() + "/32",
                     "dev",
                     lan.get().device());
+            forgetNeighbour(address.get());
             LOG.info("This host has released the virtual IP {}", address.get());
         }
         if (address.isPresent()) {

@@ -1,20 +1,22 @@
 package org.bowline.driver.kubernetes.network;
 
-import org.bowline.driver.kubernetes.model.NodeSpec;
-import java.util.Set;
-import java.util.List;
-import org.bowline.driver.kubernetes.model.TestCluster;
-import java.io.IOException;
-import java.util.HashSet;
-import org.junit.jupiter.api.Test;
-import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.driver.kubernetes.model.NodeReports;
-import java.time.Duration;
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.model.NodeReports;
+import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.TestCluster;
+import org.junit.jupiter.api.Test;
+
 class LossDetectorTest {
     private final TestCluster cluster = new TestCluster();
     private final Set<String> poweredOff = new HashSet<>();

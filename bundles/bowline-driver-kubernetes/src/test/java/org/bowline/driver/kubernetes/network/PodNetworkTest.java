@@ -8,13 +8,20 @@ import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.util.List;
 import java.util.Set;
+import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
+import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.junit.jupiter.api.Test;
 
 class PodNetworkTest {
     private static final List<String> BOTH = List.of(FIRST.address(), SECOND.address());
+
+    private static String rules(NodeSpec spec, List<String> servers, Set<String> lost) {
+        return PodNetwork.rules(spec, new ApiServers(servers, servers, List.copyOf(lost)));
+    }
 
     @Test
     void eachOtherNodeGetsARouteToItsPods() throws Exception {
@@ -44,17 +51,17 @@ class PodNetworkTest {
 
     @Test
     void aWorkerBalancesItsRequestsAcrossTheApiServers() throws Exception {
-        assertThat(PodNetwork.rules(TestNodes.spec(WORKER), BOTH, Set.of()))
+        assertThat(rules(TestNodes.spec(WORKER), BOTH, Set.of()))
                 .containsPattern("daddr 10.96.0.1 tcp dport 443 dnat .* mod 2 .*192.0.2.1.*192.0.2.2.*6443")
-                .doesNotContain(VIRTUAL_IP, "reject", "${");
+                .doesNotContain(VIRTUAL_IP + " tcp", "reject", "${");
     }
 
     @Test
     void theVirtualIpIsForwardedOnlyWhileTheLocalApiServerIsDown() throws Exception {
         NodeSpec spec = TestNodes.spec(FIRST);
 
-        assertThat(PodNetwork.rules(spec, BOTH, Set.of())).doesNotContain("dnat to");
-        assertThat(PodNetwork.rules(spec, List.of(SECOND.address()), Set.of()))
+        assertThat(rules(spec, BOTH, Set.of())).doesNotContain("tcp dport 6443 dnat");
+        assertThat(rules(spec, List.of(SECOND.address()), Set.of()))
                 .containsPattern("daddr 192.0.2.100 tcp dport 6443 dnat .* mod 1 .*192.0.2.2");
     }
 
@@ -63,8 +70,30 @@ class PodNetworkTest {
         NodeSpec spec = TestNodes.spec(WORKER);
         Set<String> lost = Set.of(FIRST.address());
 
-        assertThat(PodNetwork.rules(spec, List.of(SECOND.address()), lost))
-                .contains("{ 192.0.2.1 } tcp dport 6443 reject");
-        assertThat(PodNetwork.rules(spec, BOTH, lost)).doesNotContain("reject");
+        assertThat(rules(spec, List.of(SECOND.address()), lost)).contains("{ 192.0.2.1 } tcp dport 6443 reject");
+        assertThat(rules(spec, BOTH, lost)).doesNotContain("reject");
+    }
+
+    @Test
+    void aControlPlaneNodesKubeletUsesAnotherServerOfTheSameEtcdOnlyWhileItsOwnIsDown() throws Exception {
+        TestCluster cluster = new TestCluster();
+        NodeSpec spec = cluster.spec(FIRST);
+        NodeReports reports = cluster.reports(FIRST);
+        NodeNetwork network = new NodeNetwork(reports);
+        network.allowOtherApi(true);
+        reports.publishRecovery(7);
+        cluster.reports(SECOND).publishRecovery(8);
+        assertThat(network.kubeletServers(spec, reports.snapshot())).containsExactly(FIRST);
+
+        cluster.report(FIRST, EtcdState.UNKNOWN, "etcd", "kube-apiserver");
+        assertThat(network.kubeletServers(spec, reports.snapshot())).containsExactly(FIRST);
+
+        cluster.reports(TestNodes.THIRD).publishRecovery(7);
+        assertThat(network.kubeletServers(spec, reports.snapshot())).containsExactly(TestNodes.THIRD);
+        assertThat(rules(spec, List.of("192.0.2.4"), Set.of()))
+                .contains("daddr != { 192.0.2.4 } tcp dport 6443 reject");
+
+        network.allowOtherApi(false);
+        assertThat(network.kubeletServers(spec, reports.snapshot())).containsExactly(FIRST);
     }
 }
