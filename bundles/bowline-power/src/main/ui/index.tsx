@@ -1,5 +1,6 @@
 import { Button, Card, Notice, PlanConfirm, useAgent, useRole, useState, type Extension } from 'bowline';
 import type { PowerScheduled } from 'rest';
+import { RebootButton } from './Reboot';
 import { SiteButton } from './Site';
 
 const ACTIONS = [
@@ -29,7 +30,7 @@ function Power() {
   return (
     <Card
       title="Reboot and shutdown"
-      hint="Applies only to this host. For another host, open its Local UI."
+      hint="Applies only to this host, without draining it. To keep applications running, use Reboot hosts on the Linked Edge Hosts page."
       actions={buttons}
     >
       {scheduled && (
@@ -69,14 +70,22 @@ function PowerDialog({ action: { path, verb, after }, onScheduled, onClose }: Pr
 
 const HELP = { doc: 'power', commands: { 'host:reboot': 'Reboot this host', 'host:poweroff': 'Shut down this host' } };
 
-const SITE_HELP = { doc: 'power', commands: { 'site:poweroff': 'Shut down all hosts' } };
+const SITE_HELP = {
+  doc: 'power',
+  commands: { 'site:reboot': 'Drain and reboot hosts in turn', 'site:poweroff': 'Shut down all hosts' },
+};
 
 export default {
   cards: [{ page: '/host', order: 60, component: Power, help: HELP }],
-  buttons: [{ page: '/hosts', order: 90, component: SiteButton, help: SITE_HELP }],
+  buttons: [
+    { page: '/hosts', order: 85, component: RebootButton },
+    { page: '/hosts', order: 90, component: SiteButton, help: SITE_HELP },
+  ],
   auditTitles: {
     'host.poweroff': 'Shutdown',
     'host.reboot': 'Reboot',
     'site.poweroff': 'Site shutdown',
+    'site.reboot': 'Rolling reboot',
+    'site.reboot-cancel': 'Cancellation of a rolling reboot',
   },
 } satisfies Extension;

@@ -20,6 +20,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.base.process.HostManagement;
+import org.bowline.base.process.ProcessTable;
 import org.bowline.base.process.SystemProgram;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -205,6 +206,28 @@ public final class Power implements Routes {
             RefusedException.throwIf(refused());
             startTimer("poweroff");
         });
+    }
+
+    /** Schedules the reboot for a {@link RollingReboots rolling reboot}, which has already stopped the role. */
+    void rebootInTurn(Actor actor) throws IOException {
+        audit.run(actor, "host.reboot", "", "A leader is rebooting this host", () -> {
+            RefusedException.throwIf(refused());
+            startTimer("reboot");
+        });
+    }
+
+    /** Starts this host's cluster role again, because the reboot will not happen. */
+    void resumeRole() {
+        clusters.resumeRole();
+    }
+
+    /**
+     * Returns a value that changes with each boot of this machine, but not with a restart of the agent. A container
+     * shares the kernel's boot id, so the start time of the first process is included.
+     */
+    static String currentBoot() throws IOException {
+        return ProcessTable.bootId() + "/"
+                + ProcessTable.row(1).map(ProcessTable.Row::started).orElse(0L);
     }
 
     private void startTimer(String verb) throws RefusedException {

@@ -18,7 +18,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** The {@code power/1} protocol, over which a leader shuts down this host. Only voters may send requests. */
+/** The {@code power/1} protocol, over which a leader shuts down or reboots this host. Only voters may send requests. */
 @Component
 public final class PowerProtocol implements ProtocolHandler {
     static final String NAME = "power/1";
@@ -31,11 +31,13 @@ public final class PowerProtocol implements ProtocolHandler {
             "Check the cluster after the next start.");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** The steps of a shutdown, in order. */
+    /** The steps of a shutdown or a reboot. */
     enum Step {
         CHECK,
         STOP_ROLE,
-        POWEROFF
+        POWEROFF,
+        REBOOT,
+        RESUME_ROLE
     }
 
     /** @param actor the user who asked the leader, for this host's audit log */
@@ -59,34 +61,38 @@ public final class PowerProtocol implements ProtocolHandler {
     public void handle(Channel channel) throws IOException {
         Rpc.serve(channel, (client, request) -> {
             if (!group.view().voters().contains(client)) {
-                throw new RefusedException(Refusal.USE_THE_LEADER, "Only a leader may shut down this host");
+                throw new RefusedException(Refusal.USE_THE_LEADER, "Only a leader may shut down or reboot this host");
             }
-            execute(power, new Request(request.operation(Step.class), request.argument(Actor.class)));
-            return true;
+            return execute(power, new Request(request.operation(Step.class), request.argument(Actor.class)));
         });
     }
 
     /**
      * Sends a request and waits until the host has carried it out.
      *
+     * @return the host's {@link Power#currentBoot}
      * @throws RefusedException if the step failed on that host
      */
-    static void send(Peers peers, HostId host, Request request) throws IOException {
+    static String send(Peers peers, HostId host, Request request) throws IOException {
         Duration timeout = request.step() == Step.STOP_ROLE ? Clusters.STOP_TIMEOUT.plus(TIMEOUT) : TIMEOUT;
-        new Rpc(peers, NAME, timeout, MAX_RESPONSE).call(host, request.step(), request.actor(), Boolean.class);
+        return new Rpc(peers, NAME, timeout, MAX_RESPONSE).call(host, request.step(), request.actor(), String.class);
     }
 
     /**
      * Carries out a request on this host.
      *
+     * @return {@link Power#currentBoot}
      * @throws RefusedException if the step failed
      */
-    static void execute(Power power, Request request) throws IOException {
+    static String execute(Power power, Request request) throws IOException {
         switch (request.step()) {
             case CHECK -> RefusedException.throwIf(power.refused());
             case STOP_ROLE ->
                 RefusedException.throwIf(power.stopRole().map(problem -> new Reason(ROLE_NOT_STOPPED, problem)));
             case POWEROFF -> power.powerOffWithSite(request.actor());
+            case RESUME_ROLE -> power.resumeRole();
+            case REBOOT -> power.rebootInTurn(request.actor());
         }
+        return Power.currentBoot();
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class TestCluster {
 
     public final List<HostId> nodes = new ArrayList<>(List.of(A, B, C, D));
     public final Set<HostId> lost = new HashSet<>();
+    public final Set<HostId> rebooting = new HashSet<>();
     public final Set<HostId> agentDown = new HashSet<>();
     public final Set<HostId> leaving = new HashSet<>();
     public final Set<HostId> full = new HashSet<>();
@@ -113,7 +115,9 @@ public final class TestCluster {
                         "",
                         lost.contains(host),
                         true,
-                        !withoutWorkloads.contains(host)))
+                        !withoutWorkloads.contains(host),
+                        rebooting.contains(host),
+                        Optional.empty()))
                 .toList();
         Policy policy = new Policy(
                 Duration.ofMinutes(15),

@@ -1,5 +1,7 @@
 package org.bowline.itests.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Locale;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.ClusterCalls;
+import org.bowline.itests.FakeSystemd;
 import org.bowline.itests.ProviderFile;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
@@ -36,6 +39,9 @@ class ClusterUiIT {
     @AutoClose
     private static Chromium chromium;
 
+    @TempDir
+    private static Path system;
+
     private static Agent alpha;
     private static LocalUi a;
     private static LocalUi b;
@@ -44,7 +50,8 @@ class ClusterUiIT {
     static void start() throws Exception {
         site = TestAgents.site("browser-cluster");
         alpha = site.start(TestAgents.agent("alpha", AgentFiles.hash(PASSWORD)));
-        Agent beta = site.start(TestAgents.agent("beta", AgentFiles.hash(PASSWORD)));
+        Agent beta = site.start(TestAgents.agent("beta", AgentFiles.hash(PASSWORD))
+                .with("system: {apply: true, root: " + system + "}"));
         alpha.awaitReady();
         beta.awaitReady();
         Site.link(beta, Site.token(alpha), Site.TIMEOUT);
@@ -170,6 +177,22 @@ class ClusterUiIT {
         a.press("Delete"); // otherwise the programs would outlive their agents
         a.press("Confirm");
         a.see("No cluster yet");
+    }
+
+    @Test
+    @Order(5)
+    void anotherHostIsRebootedFromTheLeader() throws Exception {
+        FakeSystemd systemd = new FakeSystemd(system);
+        a.menu("Linked Edge Hosts");
+        a.press("Reboot hosts");
+        a.pick("Hosts", "beta");
+        a.type("Type “beta” to confirm", "beta");
+        a.look("site-reboot");
+        a.press("Confirm");
+
+        a.see("Waiting for beta to return");
+        a.look("site-reboot-running");
+        assertThat(systemd.calls()).singleElement().asString().endsWith("systemctl reboot");
     }
 
     /** Uploads a version of the provider, and returns its digest once both hosts have it. */

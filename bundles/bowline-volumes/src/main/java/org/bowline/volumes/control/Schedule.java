@@ -98,11 +98,16 @@ record Schedule(ClusterVolumes cluster, Instant now) {
                 && cluster.copies().isReachable(volume.source().host());
     }
 
-    /** Returns the hosts with volumes that are lost or removed, and whose agents are unreachable. */
+    /**
+     * Returns the hosts with volumes that are lost or removed, and whose agents are unreachable. A host that Bowline is
+     * rebooting does not count.
+     */
     Set<HostId> lostHosts() {
         return cluster.volumes().all().stream()
                 .map(volume -> volume.source().host())
                 .filter(host -> cluster.isGone(host) && !cluster.copies().isReachable(host))
+                .filter(host ->
+                        cluster.nodes().stream().noneMatch(node -> node.host().equals(host) && node.maintenance()))
                 .collect(Collectors.toSet());
     }
 

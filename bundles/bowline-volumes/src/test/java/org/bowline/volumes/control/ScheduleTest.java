@@ -158,6 +158,14 @@ class ScheduleTest {
     }
 
     @Test
+    void aHostThatBowlineIsRebootingIsNotLost() {
+        cluster.lost.add(A);
+        cluster.rebooting.add(A);
+
+        assertThat(schedule().lostHosts()).isEmpty();
+    }
+
+    @Test
     void tasksRunTogetherOnlyInDifferentNamespacesOnDifferentHosts() {
         BiPredicate<String, HostId> conflicts = (claim, host) -> in(0, SCHEDULED, cluster.data)
                 .task()
