@@ -2,6 +2,7 @@ package org.bowline.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import org.bowline.api.plan.Plan;
@@ -60,6 +61,24 @@ class ClusterCheckApiIT extends ModuleFixture {
         assertThat(plan.missing()).hasSize(2).allMatch(one -> one.reason().is(ApplicationRefusals.REJECTED));
         assertThat(plan.missing().toString()).contains("99999", "dta").doesNotContain("Hunter_22", "kube-public");
         assertThat(api.namespaces().withName("new").get()).isNull();
+    }
+
+    @Test
+    void anUpgradeThatWouldTakeOverAnotherObjectIsRefused() throws IOException {
+        complete(install(""));
+        content.addPackage("2.0.0", "{apiVersion: v1, kind: ConfigMap, metadata: {name: theirs}}");
+        assertThat(upgrade("").plan().refused()).isEmpty();
+
+        api.resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace(shop.namespace())
+                        .withName("theirs")
+                        .endMetadata()
+                        .build())
+                .create();
+
+        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+                .contains("ConfigMap theirs");
     }
 
     @Test

@@ -144,7 +144,7 @@ class ControllersApiIT extends ModuleFixture {
             assertThat(reports.problems())
                     .allMatch(problem -> problem.reason().detail().contains("DNS"))
                     .extracting(SiteCheck.Finding::subject, SiteCheck.Finding::outage)
-                    .containsExactly(tuple("cluster/dns", true), tuple("application/shop", false));
+                    .containsExactly(tuple("kubernetes", true), tuple("application/shop", false));
 
             start(upgrade("replicas: 1"));
             assertThat(awaitEnd()).isEmpty();

@@ -106,6 +106,22 @@ class DefinitionsApiIT extends ModuleFixture {
     }
 
     @Test
+    void aDefinitionThatAlsoAddsAFieldMayDropOnlyAnUnusedOne() throws IOException {
+        addPackage("1.0.0", definition(SIZE_AND_COLOUR), queue("size: 1"));
+        complete(install(""));
+
+        addPackage("2.0.0", definition("colour: {type: string}, weight: {type: integer}"), "");
+        assertThat(definitionChanges(upgrade("").plan())).isEmpty();
+
+        addPackage("3.0.0", definition(SIZE + ", weight: {type: integer}"), queue("size: 1, weight: 2"));
+        Applications.Proposal upgrade = applications.upgrade(shop, request("3.0.0", "", 120), USER);
+        assertThat(definitionChanges(upgrade.plan())).containsExactly("updated, without v1.spec.colour");
+        complete(upgrade);
+
+        assertThat(api.raw("/apis/" + apiGroup() + "/v1/queues")).contains("\"size\":1", "\"weight\":2");
+    }
+
+    @Test
     void aNewStorageVersionDoesNotPreventChangesToTheEarlierChart() throws IOException {
         String twice = definition(SIZE) + "---\n" + definition(SIZE);
         addPackage("1.0.0", twice, queue("size: 1"));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.json.Json;
@@ -28,6 +29,8 @@ import org.bowline.base.json.Json;
 public final class ServerObjects {
     private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][-a-z0-9.]*/)?[a-z0-9][-a-z0-9]*");
     private static final String APPLY = "?fieldManager=helm&force=true"; // as Helm does
+    private static final int PAGE = 20; // objects
+    private static final int MAX_PAGES = 250;
 
     /**
      * The server's response.
@@ -82,6 +85,31 @@ public final class ServerObjects {
             return reply.succeeded()
                     && !(key.name().isEmpty() && reply.body().path("items").isEmpty());
         }
+    }
+
+    /**
+     * Returns whether every object of a kind, in all namespaces, passes a test. Reads them in small pages.
+     *
+     * @return false also if they cannot be listed, or are too many to test
+     */
+    public boolean allMatch(String apiVersion, String kind, Predicate<JsonNode> test) throws IOException {
+        Kind found = kinds(apiVersion).get(kind);
+        String cursor = "";
+        for (int page = 0; found != null && page < MAX_PAGES; page++) {
+            try (MemoryBudget budget = MemoryBudget.open("The objects of the kind " + kind)) {
+                String query = "?limit=" + PAGE + "&continue=" + encode(cursor);
+                Reply reply = send(request(root(apiVersion) + "/" + found.path() + query), budget);
+                if (!reply.succeeded()
+                        || !reply.body().path("items").valueStream().allMatch(test)) {
+                    return false;
+                }
+                cursor = reply.body().at("/metadata/continue").asText();
+            }
+            if (cursor.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Creates or updates an object with server-side apply. */

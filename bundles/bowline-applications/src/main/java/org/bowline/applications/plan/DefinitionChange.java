@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,6 +53,46 @@ record DefinitionChange(Effect effect, List<String> removed) {
         }
         return new DefinitionChange(
                 Effect.UPDATED, removed.stream().distinct().limit(MAX_REMOVED).toList());
+    }
+
+    /**
+     * Returns the versions whose objects decide whether a definition that lacks fields can be applied. The list is
+     * empty if it never can: if it adds no field, and so is probably older, or if it changes which versions are used.
+     */
+    static List<String> versionsToInspect(JsonNode current, JsonNode next) {
+        Set<String> served = schemas(current).keySet();
+        String stored = storageVersion(current).path("name").asText();
+        boolean sameVersions = schemas(next).keySet().containsAll(served)
+                && served.contains(stored)
+                && storageVersion(next).path("name").asText().equals(stored);
+        List<String> added = new ArrayList<>();
+        for (String version : sameVersions ? served : Set.<String>of()) {
+            addRemoved(
+                    version,
+                    Objects.requireNonNull(schemas(next).get(version)),
+                    Objects.requireNonNull(schemas(current).get(version)),
+                    added);
+        }
+        boolean adds = added.stream().anyMatch(path -> !path.endsWith(".*")); // an older schema often allows anything
+        return adds ? List.copyOf(served) : List.of();
+    }
+
+    /** Returns whether a definition's schema of a served version would prune nothing from an object. */
+    static boolean keepsAllValues(JsonNode definition, String version, JsonNode object) {
+        JsonNode schema = Objects.requireNonNull(schemas(definition).get(version));
+        return object.propertyStream()
+                .filter(property -> !NEVER_PRUNED.contains(property.getKey()))
+                .allMatch(property -> keeps(field(schema, property.getKey()), property.getValue()));
+    }
+
+    private static boolean keeps(JsonNode schema, JsonNode value) {
+        if (schema.isMissingNode()) {
+            return false;
+        }
+        return value.isArray()
+                ? value.valueStream().allMatch(item -> keeps(items(schema), item))
+                : value.propertyStream()
+                        .allMatch(property -> keeps(field(schema, property.getKey()), property.getValue()));
     }
 
     /** Returns the schema of each served version. */

@@ -100,7 +100,8 @@ final class DefinitionCheck {
         }
     }
 
-    private Finding compare(ObjectKey key, Reply current, JsonNode next, @Nullable Rejection rejection) {
+    private Finding compare(ObjectKey key, Reply current, JsonNode next, @Nullable Rejection rejection)
+            throws IOException {
         String kind = next.at("/spec/names/kind").asText() + "."
                 + next.at("/spec/group").asText();
         if (current.isNotFound()) {
@@ -111,13 +112,13 @@ final class DefinitionCheck {
             return new Finding(kind, change, null, rejection);
         }
         String obstacle = rejection == null
-                ? obstacle(current.body(), change)
+                ? obstacle(current.body(), next, change)
                 : "Kubernetes rejects the chart's: " + DisplayName.sanitise(rejection.message(), DryRun.MAX_MESSAGE);
         return new Finding(kind, change, obstacle, null);
     }
 
     /** Helm checks the owner of each object that is new among the templates, but not while it renders an upgrade. */
-    private boolean mustBeAdopted(ObjectKey key) {
+    boolean mustBeAdopted(ObjectKey key) {
         return plan.action() != Action.ROLLBACK
                 && templates.declares(key)
                 && !plan.from().rendered().declares(key);
@@ -152,16 +153,28 @@ final class DefinitionCheck {
                 .limit(DryRun.MAX_FINDINGS);
     }
 
-    private @Nullable String obstacle(JsonNode current, DefinitionChange change) {
+    private @Nullable String obstacle(JsonNode current, JsonNode next, DefinitionChange change) throws IOException {
         Ownership owner = Ownership.read(current);
         if (owner.conflictsWith(plan.release())) {
             return belongsTo(owner);
         }
         // Existing objects would lose their values, and they may belong to another application.
-        if (!change.removed().isEmpty()) {
+        if (!change.removed().isEmpty() && !losesNoValue(current, next)) {
             return "the chart's lacks " + String.join(", ", change.removed());
         }
         return null;
+    }
+
+    private boolean losesNoValue(JsonNode current, JsonNode next) throws IOException {
+        List<String> versions = DefinitionChange.versionsToInspect(current, next);
+        for (String version : versions) {
+            String apiVersion = current.at("/spec/group").asText() + "/" + version;
+            String kind = current.at("/spec/names/kind").asText();
+            if (!server.allMatch(apiVersion, kind, object -> DefinitionChange.keepsAllValues(next, version, object))) {
+                return false;
+            }
+        }
+        return !versions.isEmpty();
     }
 
     /** Returns whether the definition of a kind, given as {@code Kind.group}, will be created or changed. */
@@ -215,7 +228,7 @@ final class DefinitionCheck {
             if (inDirectory.contains(key) && (!templated.contains(key) || beforeHook)) {
                 applied.add(key);
             }
-            describe(section, key.name(), finding.change());
+            describe(section, key, finding.change());
         });
         if (!applied.isEmpty()) {
             section.stays("The definitions in the chart's crds directory stay after a rollback or an uninstallation.");
@@ -224,14 +237,17 @@ final class DefinitionCheck {
         return List.copyOf(applied);
     }
 
-    private static void describe(Plan.Builder section, String name, DefinitionChange change) {
+    private void describe(Plan.Builder section, ObjectKey key, DefinitionChange change) {
+        String name = key.name();
         String removed = String.join(", ", change.removed());
         if (removed.isEmpty()) {
             section.change(name, change.effect().name().toLowerCase(Locale.ROOT));
         } else {
             section.change(name, "updated, without " + removed);
-            section.warning(
-                    "The definition " + name + " loses " + removed + ". Its objects lose the values of removed fields");
+            String effect = templated.contains(key)
+                    ? "Its objects lose the values of removed fields"
+                    : "No existing object uses these fields";
+            section.warning("The definition " + name + " loses " + removed + ". " + effect);
         }
     }
 }

@@ -13,8 +13,10 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlDocuments.Handler;
@@ -68,8 +70,29 @@ final class DryRun implements Handler<ChartObject> {
             definitions.submit(object);
         } else if (rejections.size() >= MAX_FINDINGS || System.nanoTime() - started > TIME_LIMIT.toNanos()) {
             skipped++;
-        } else if (!definitions.changes(kind)) { // otherwise, the server would check it against the old schema
-            submit(object, hook, definitions.keeps(kind));
+        } else {
+            if (plan.action() == Action.UPGRADE && definitions.mustBeAdopted(object.key())) {
+                checkOwner(object);
+            }
+            if (!definitions.changes(kind)) { // otherwise, the server would check it against the old schema
+                submit(object, hook, definitions.keeps(kind));
+            }
+        }
+    }
+
+    /** Helm refuses to take over an existing object, but checks that only while it renders an installation. */
+    private void checkOwner(ChartObject object) throws IOException {
+        try (MemoryBudget budget = MemoryBudget.open("The " + object.key().kind())) {
+            Reply current = server.get(object.apiVersion(), object.key(), budget);
+            Ownership expected = Ownership.of(plan.release());
+            if (current.succeeded() && !Ownership.read(current.body()).equals(expected)) {
+                String name = DisplayName.sanitise(
+                        object.key().kind() + " " + object.key().name(), MAX_MESSAGE);
+                plan.refuse(
+                        ApplicationRefusals.REJECTED,
+                        "The " + name + " exists and does not belong to this release. Delete it, or give it "
+                                + expected.describe());
+            }
         }
     }
 
