@@ -42,6 +42,8 @@ class KubernetesUiLongIT {
                 LocalUi ui = chromium.signedIn(host, "/cluster", PASSWORD);
                 create(site, ui);
                 use(site, ui, files);
+                check(site, host, ui);
+                addFlag(site, host, ui);
                 freezeApiServer(site, host, ui);
                 restart(site, host, ui);
                 delete(site, host, ui);
@@ -81,6 +83,35 @@ class KubernetesUiLongIT {
         ui.lookNarrow("kubernetes-running");
         ui.press("containerd: running. Show its log on edge-1");
         ui.checkAndDismiss("kubernetes-log", "level=info");
+    }
+
+    private static void check(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
+        ui.press("Check");
+        ui.see(Site.TIMEOUT, "The cluster has passed all checks.");
+        ui.checkAndDismiss("kubernetes-check", "Published ports");
+
+        site.on(host, "iptables -I INPUT -i cni-bowline -p tcp --dport 6443 -j REJECT");
+        ui.see(Site.TIMEOUT, "Failed: API Service");
+        ui.look("kubernetes-check-failed");
+        ui.menu("Overview");
+        ui.see("Degraded");
+        ui.look("kubernetes-check-failed-overview");
+        site.on(host, "iptables -D INPUT 1");
+        site.awaitSettled();
+        ui.go("/cluster");
+        ui.see(Site.TIMEOUT, "Works");
+    }
+
+    private static void addFlag(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
+        ui.press("Change settings");
+        ui.unfold("Advanced settings, for admins");
+        ui.type("Additional flags of kube-scheduler", "--v=3");
+        ui.see("Planned changes");
+        ui.look("kubernetes-flags");
+        ui.press("Confirm");
+        await().atMost(Site.TIMEOUT)
+                .until(() -> site.on(host, "pgrep -ax kube-scheduler || true").contains("--v=3"));
+        site.awaitSettled();
     }
 
     private static void freezeApiServer(KubernetesSite site, Agent host, LocalUi ui) throws IOException {

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Releases;
 import org.bowline.testkit.safety.ActionSchedule;
+import org.bowline.testkit.safety.SafetyAction;
 import org.bowline.testkit.safety.SafetyRun;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,7 @@ class DataSafetyLongIT {
     private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("safety.patience", 780));
 
     static List<ActionSchedule> schedules() {
-        return ActionSchedule.selected("1-10x15");
+        return ActionSchedule.selected("1-10x15", SafetyAction.ALL);
     }
 
     @ParameterizedTest

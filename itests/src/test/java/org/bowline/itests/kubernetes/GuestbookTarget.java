@@ -110,6 +110,14 @@ final class GuestbookTarget implements SafetyTarget {
                 operator.confirm("DELETE", "/cluster", Map.of());
             }
             case SITE_RESTORE -> restoreSite(history);
+            case CORRUPT_ETCD -> hosts.corruptEtcd(choices.pick(hosts.poweredOn(), Agent::name));
+            case FULL_ETCD -> hosts.raiseEtcdAlarm(choices.pick(hosts.connected(), Agent::name));
+            case BLOCK_PODS -> hosts.blockPods(pickVictim(choices, hosts.connected()));
+            case KILL_KUBELET -> {
+                Agent victim = pickVictim(choices, hosts.responding());
+                site.killAgent(victim);
+                site.on(victim, "pkill -KILL -x kubelet");
+            }
         }
     }
 

@@ -18,6 +18,8 @@ final class HostFaults {
     private final Set<Agent> withDisk = new HashSet<>();
     private final Set<Agent> full = new HashSet<>();
     private final Set<Agent> isolated = new HashSet<>();
+    private final Set<Agent> blocked = new HashSet<>();
+    private boolean etcdCorrupted;
 
     HostFaults(KubernetesSite site) throws IOException {
         this.site = site;
@@ -93,6 +95,35 @@ final class HostFaults {
                 rm -f verified""".formatted(host.base()));
     }
 
+    /** Returns a shell command that overwrites the pages after the header of a member's database. */
+    static String corruptEtcdCommand(Agent host) {
+        return "dd if=/dev/zero of=%s/data/kubernetes/node/etcd/member/snap/db bs=4k seek=2 count=3000 conv=notrunc,nocreat"
+                .formatted(host.base());
+    }
+
+    /** Only one of three members, because a majority could be repaired only by a restore that loses changes. */
+    void corruptEtcd(Agent host) throws IOException {
+        if (etcdCorrupted || hosts.size() < SiteOperator.NODES) {
+            throw new IOException("etcd would have no intact majority");
+        }
+        etcdCorrupted = true;
+        site.on(host, "pkill -STOP -x etcd && " + corruptEtcdCommand(host) + " && pkill -KILL -x etcd");
+    }
+
+    void raiseEtcdAlarm(Agent host) throws IOException {
+        site.on(host, """
+                set -e
+                cd %s
+                etcd() { curl -sSf -m 10 --noproxy '*' --cacert etcd-ca.crt --cert etcd.crt --key node.key -d "$2" https://127.0.0.1:2379/v3/maintenance/$1; }
+                member=$(etcd status {} | grep -o '"member_id":"[0-9]*"' | cut -d: -f2)
+                etcd alarm '{"action": "ACTIVATE", "alarm": "NOSPACE", "memberID": '$member}""".formatted(KubernetesScenario.CONFIG));
+    }
+
+    void blockPods(Agent host) throws IOException {
+        site.on(host, "iptables -I FORWARD -j REJECT");
+        blocked.add(host);
+    }
+
     void isolate(Agent host) throws IOException {
         site.on(host, "ip link set eth0 down");
         isolated.add(host);
@@ -142,6 +173,11 @@ final class HostFaults {
             site.on(host, "rm -f " + DISK + "/filler");
         }
         full.clear();
+        for (Agent host : blocked) {
+            site.on(host, "iptables -F FORWARD");
+        }
+        blocked.clear();
+        etcdCorrupted = false;
     }
 
     void destroyAll() throws IOException {
@@ -151,6 +187,7 @@ final class HostFaults {
             ExternalProgram.run("rm", "-rf", "--one-file-system", host.base() + "/data", disk + "/var/lib");
         }
         hosts.clear();
+        blocked.clear();
         full.clear();
     }
 

@@ -189,14 +189,14 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
 
         selectDnsNodes("{\"example.com/absent\":\"true\"}");
         try {
-            eventually(() -> assertThat(siteProblems()).contains("cluster/dns", "application/vault"));
+            eventually(() -> assertThat(siteProblems()).contains("kubernetes", "application/vault"));
             awaitVault("degraded");
             assertThat(status("vault").path("problems").toString()).contains("Cluster DNS is down");
         } finally {
             selectDnsNodes("null");
         }
 
-        eventually(() -> assertThat(siteProblems()).doesNotContain("cluster/dns", "application/vault"));
+        eventually(() -> assertThat(siteProblems()).doesNotContain("kubernetes", "application/vault"));
         awaitVault("healthy");
     }
 

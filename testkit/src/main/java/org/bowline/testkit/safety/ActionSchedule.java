@@ -20,11 +20,10 @@ public record ActionSchedule(long seed, List<List<SafetyAction>> rounds) {
     }
 
     /** Returns a schedule that depends only on its arguments. */
-    public static ActionSchedule random(long seed, int steps) {
-        SafetyAction[] all = SafetyAction.values();
+    public static ActionSchedule random(long seed, int steps, List<SafetyAction> all) {
         List<SafetyAction> actions = new SplittableRandom(seed)
-                .ints(steps, 0, all.length)
-                .mapToObj(index -> all[index])
+                .ints(steps, 0, all.size())
+                .mapToObj(all::get)
                 .toList();
         List<List<SafetyAction>> rounds = new ArrayList<>();
         for (int from = 0; from < steps; from += ROUND) {
@@ -36,9 +35,9 @@ public record ActionSchedule(long seed, List<List<SafetyAction>> rounds) {
     /**
      * Returns a schedule in which every action follows the given one within a round, and precedes it across a repair.
      */
-    public static ActionSchedule pairs(SafetyAction first) {
+    public static ActionSchedule pairs(SafetyAction first, List<SafetyAction> all) {
         List<List<SafetyAction>> rounds = new ArrayList<>();
-        for (SafetyAction second : SafetyAction.values()) {
+        for (SafetyAction second : all) {
             rounds.add(List.of(first, second));
         }
         rounds.add(List.of(first));
@@ -60,25 +59,26 @@ public record ActionSchedule(long seed, List<List<SafetyAction>> rounds) {
      * {@code pairs:ACTION}, a range of seeds with a number of steps such as {@code 1-10x15}, or a printed schedule.
      *
      * @param defaults used if the property is not set
+     * @param all the actions that the site can perform
      */
-    public static List<ActionSchedule> selected(String defaults) {
+    public static List<ActionSchedule> selected(String defaults, List<SafetyAction> all) {
         return Stream.of(
                         System.getProperty("safety.schedules", defaults).strip().split("\\s+"))
-                .flatMap(ActionSchedule::expand)
+                .flatMap(word -> expand(word, all))
                 .toList();
     }
 
-    static Stream<ActionSchedule> expand(String word) {
+    static Stream<ActionSchedule> expand(String word, List<SafetyAction> all) {
         if (word.equals("pairs")) {
-            return Stream.of(SafetyAction.values()).map(ActionSchedule::pairs);
+            return all.stream().map(first -> pairs(first, all));
         }
         if (word.startsWith("pairs:")) {
-            return Stream.of(pairs(SafetyAction.valueOf(word.split(":")[1])));
+            return Stream.of(pairs(SafetyAction.valueOf(word.split(":")[1]), all));
         }
         if (word.matches("\\d+-\\d+x\\d+")) {
             String[] numbers = word.split("[-x]");
             return LongStream.rangeClosed(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]))
-                    .mapToObj(seed -> random(seed, Integer.parseInt(numbers[2])));
+                    .mapToObj(seed -> random(seed, Integer.parseInt(numbers[2]), all));
         }
         return Stream.of(parse(word));
     }

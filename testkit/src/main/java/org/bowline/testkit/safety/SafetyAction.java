@@ -1,6 +1,7 @@
 package org.bowline.testkit.safety;
 
 import java.util.EnumSet;
+import java.util.List;
 
 /** A fault, or an operation that touches data. Its effect lasts until {@link SafetyTarget#repair}. */
 public enum SafetyAction {
@@ -37,9 +38,22 @@ public enum SafetyAction {
     HOT_UPDATE,
     DELETE_CLUSTER,
     /** Backs up the site, destroys all hosts, and restores the backup on a new one. */
-    SITE_RESTORE;
+    SITE_RESTORE,
+    /** Kills one member of etcd, and overwrites a part of its database. */
+    CORRUPT_ETCD,
+    /** Raises etcd's alarm that its database is full. */
+    FULL_ETCD,
+    /** One host's firewall rejects all forwarded packets. */
+    BLOCK_PODS,
+    /** Kills one host's agent and then its kubelet. */
+    KILL_KUBELET;
+
+    /** The actions that a site without kubelets and with a simulated etcd can perform. */
+    public static final List<SafetyAction> WITHOUT_NODES = List.copyOf(EnumSet.range(POWER_CUT_ONE, SITE_RESTORE));
+
+    public static final List<SafetyAction> ALL = List.of(values());
 
     boolean isFault() {
-        return EnumSet.range(POWER_CUT_ONE, CORRUPT_CHUNKS).contains(this);
+        return EnumSet.range(POWER_CUT_ONE, CORRUPT_CHUNKS).contains(this) || !WITHOUT_NODES.contains(this);
     }
 }

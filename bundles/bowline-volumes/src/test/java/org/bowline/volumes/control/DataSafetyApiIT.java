@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.testkit.safety.ActionSchedule;
+import org.bowline.testkit.safety.SafetyAction;
 import org.bowline.testkit.safety.SafetyRun;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +26,8 @@ class DataSafetyApiIT {
 
     /** The first schedule has the sequences that have lost data in the past. */
     static List<ActionSchedule> schedules() {
-        return ActionSchedule.selected("1:MOVE,ETCD_RESTORE,RESET,ERASE_REPLACED,QUORUM_RECOVERY+RESTORE 1-5x6");
+        return ActionSchedule.selected(
+                "1:MOVE,ETCD_RESTORE,RESET,ERASE_REPLACED,QUORUM_RECOVERY+RESTORE 1-5x6", SafetyAction.WITHOUT_NODES);
     }
 
     @ParameterizedTest

@@ -104,6 +104,7 @@ final class NodelessTarget implements SafetyTarget {
             case HOT_UPDATE -> update();
             case DELETE_CLUSTER -> deleteCluster();
             case SITE_RESTORE -> restoreSite(history);
+            default -> throw new IllegalArgumentException(action + " needs nodes");
         }
     }
 
