@@ -23,10 +23,10 @@ export const CHECKS: Record<Check['name'], string> = {
 };
 
 const STATES: Record<Check['state'], [Tone, string]> = {
-  passed: ['good', 'Passed'],
   failed: ['bad', 'Failed'],
-  skipped: ['calm', 'Skipped'],
   unknown: ['warn', 'Unknown'],
+  passed: ['good', 'Passed'],
+  skipped: ['calm', 'Skipped'],
 };
 
 /** Runs the acceptance check when it is opened. */
@@ -45,28 +45,44 @@ export function CheckDialog({ onClose }: { onClose: () => void }) {
           <p class="fix">{fix}</p>
         </Notice>
       ))}
-      {result && (
-        <Table label="Checks" columns={['Host', ...Object.values(CHECKS), 'Volume']}>
-          {result.nodes.map((node) => (
-            <tr>
-              <th scope="row">{node.hostName}</th>
-              {node.network.map(({ name, state }) => (
-                <Cell label={CHECKS[name]} state={state} />
-              ))}
-              <Cell label="Volume" state={node.volume} />
-            </tr>
-          ))}
-        </Table>
-      )}
+      {result && <Results nodes={result.nodes} />}
     </Dialog>
   );
 }
 
-function Cell({ label, state }: { label: string; state: Check['state'] }) {
-  const [tone, text] = STATES[state];
+type Nodes = CheckResult['nodes'];
+
+function Results({ nodes }: { nodes: Nodes }) {
   return (
-    <td data-label={label}>
-      <Chip tone={tone} text={text} />
-    </td>
+    <Table label="Checks" columns={['Check', 'Result']}>
+      {Object.entries(CHECKS).map(([name, label]) => (
+        <Row
+          label={label}
+          nodes={nodes}
+          stateOf={(node) => node.network.find((one) => one.name === name)?.state ?? 'unknown'}
+        />
+      ))}
+      <Row label="Volume" nodes={nodes} stateOf={(node) => node.volume} />
+    </Table>
+  );
+}
+
+/** Counts the nodes on which a check has passed or was skipped, and names the others. */
+function Row({ label, nodes, stateOf }: { label: string; nodes: Nodes; stateOf: (node: Nodes[0]) => Check['state'] }) {
+  return (
+    <tr>
+      <th scope="row">{label}</th>
+      <td data-label="Result">
+        <div style={{ display: 'flex', flexWrap: 'wrap', gap: '6px' }}>
+          {Object.entries(STATES).flatMap(([state, [tone, text]]) => {
+            const names = nodes.filter((node) => stateOf(node) === state).map((node) => node.hostName);
+            const counted = names.length > 1 && (state === 'passed' || state === 'skipped');
+            return (counted ? [`${names.length} nodes`] : names).map((where) => (
+              <Chip tone={tone} text={`${text} on ${where}`} />
+            ));
+          })}
+        </div>
+      </td>
+    </tr>
   );
 }

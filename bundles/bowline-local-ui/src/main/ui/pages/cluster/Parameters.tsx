@@ -34,7 +34,9 @@ export function ParameterFields({ parameters, values, onValues }: FieldsProps) {
       {advanced.length > 0 && (
         <details open={inUse}>
           <summary>Advanced settings, for admins</summary>
-          <Fields parameters={advanced} values={values} onValues={onValues} />
+          <div class="fields" style={{ marginTop: '12px' }}>
+            <Fields parameters={advanced} values={values} onValues={onValues} />
+          </div>
         </details>
       )}
     </>
