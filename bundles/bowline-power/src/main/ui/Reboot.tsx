@@ -32,7 +32,7 @@ function RebootDialog({ onClose }: { onClose: () => void }) {
       after={() => go('/activity')}
       onClose={onClose}
     >
-      <Choice label="Hosts" value={host} options={options} onPick={setHost} />
+      <Choice label="Hosts to reboot" value={host} options={options} onPick={setHost} />
     </PlanConfirm>
   );
 }

@@ -185,7 +185,7 @@ class ClusterUiIT {
         FakeSystemd systemd = new FakeSystemd(system);
         a.menu("Linked Edge Hosts");
         a.press("Reboot hosts");
-        a.pick("Hosts", "beta");
+        a.pick("Hosts to reboot", "beta");
         a.type("Type “beta” to confirm", "beta");
         a.look("site-reboot");
         a.press("Confirm");
