@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterParameter;
 
@@ -18,6 +19,8 @@ import org.bowline.api.cluster.ClusterParameter;
 public record ComponentFlags(Map<String, List<String>> byComponent) {
     public static final ComponentFlags NONE = new ComponentFlags(Map.of());
 
+    private static final String QUOTA = "--quota-backend-bytes=";
+    private static final long DEFAULT_QUOTA = 2L << 30; // bytes; that of etcd
     private static final List<String> COMPONENTS = List.of(
             "etcd",
             "kube-apiserver",
@@ -93,6 +96,30 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
 
     public List<String> of(String component) {
         return byComponent.getOrDefault(component, List.of());
+    }
+
+    /** Returns the size in bytes at which etcd's database is full. As in etcd, a negative flag means no limit. */
+    public long etcdQuota() {
+        long bytes = of("etcd").stream()
+                .filter(word -> word.matches(QUOTA + "-?\\d{1,18}"))
+                .map(word -> Long.parseLong(word.substring(QUOTA.length())))
+                .reduce(0L, (earlier, later) -> later);
+        if (bytes == 0) {
+            return DEFAULT_QUOTA;
+        }
+        return bytes < 0 ? Long.MAX_VALUE : bytes;
+    }
+
+    /** Returns a copy that has the other flags' quota instead of its own. */
+    public ComponentFlags withEtcdQuotaOf(ComponentFlags other) {
+        List<String> words = Stream.concat(
+                        of("etcd").stream().filter(word -> !word.startsWith(QUOTA)),
+                        other.of("etcd").stream().filter(word -> word.startsWith(QUOTA)))
+                .toList();
+        Map<String, List<String>> flags = new HashMap<>(byComponent);
+        flags.put("etcd", words);
+        flags.values().removeIf(List::isEmpty);
+        return new ComponentFlags(flags);
     }
 
     /** Returns whether these flags differ from the earlier ones only by omissions. */

@@ -20,7 +20,10 @@ public record FlagReport(int fingerprint, Stage stage, String cause) {
     public enum Stage {
         /** The node still runs with its previous flags. */
         WAITING,
-        /** The node runs with the new flags, and will revert them if it does not work. */
+        /**
+         * The node runs with the new flags, and will revert them if it does not work. Or it is returning from a trial
+         * of earlier ones.
+         */
         TRYING,
         APPLIED,
         REVERTED

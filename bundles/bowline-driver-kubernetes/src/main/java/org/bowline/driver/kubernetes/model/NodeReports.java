@@ -124,6 +124,12 @@ public final class NodeReports {
             return read(node, FLAGS, FlagReport.class).filter(report -> report.fingerprint() == desired.fingerprint());
         }
 
+        /** Returns whether a node still reports on other flags than the given ones. */
+        public boolean reportsOtherFlags(Peer node, ComponentFlags desired) {
+            return read(node, FLAGS, FlagReport.class).isPresent()
+                    && flagsOf(node, desired).isEmpty();
+        }
+
         public CheckReport checksOf(Peer node) {
             return read(node, CHECKS, CheckReport.class).orElse(CheckReport.NONE);
         }

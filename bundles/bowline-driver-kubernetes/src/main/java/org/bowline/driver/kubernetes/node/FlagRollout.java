@@ -1,11 +1,14 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.model.ComponentFlags;
@@ -15,6 +18,7 @@ import org.bowline.driver.kubernetes.model.FlagReport.Stage;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.spi.shell.CommandOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,7 @@ final class FlagRollout {
     }
 
     private final StateFile file;
+    private final Path database;
     private final NodeReports reports;
     private final Repairs repairs;
     private final LongSupplier nanos;
@@ -57,6 +62,7 @@ final class FlagRollout {
     private boolean works;
     private @Nullable Long failingSince; // nanoseconds
     private @Nullable Long lastAlarm; // outside a trial
+    private @Nullable Long abandonedAt; // of a trial; null once the node works again
     private Optional<String> pending = Optional.empty();
 
     /** @param nanos a monotonic clock */
@@ -64,6 +70,7 @@ final class FlagRollout {
         this.reports = reports;
         this.repairs = repairs;
         this.nanos = nanos;
+        database = paths.etcd().resolve(EtcdMember.DATABASE);
         file = new StateFile(paths.node().resolve("flags.json"));
         state = file.readOrSetAside(bytes -> Json.MAPPER.readValue(bytes, State.class))
                 .orElse(new State(ComponentFlags.NONE, null, ""));
@@ -90,6 +97,11 @@ final class FlagRollout {
         if (trial != null && !trial.flags().equals(desired)) {
             trial = null;
             works = false; // the components restart with the previous flags
+            abandonedAt = nanos.getAsLong();
+        }
+        if (desired.etcdQuota() > state.applied().etcdQuota() && Files.notExists(database)) {
+            // A new member that receives more than its quota would make all members refuse changes.
+            save(new State(state.applied().withEtcdQuotaOf(desired), state.reverted(), state.cause()));
         }
         if (state.reverted() != null && !state.reverted().equals(desired)) {
             save(new State(state.applied(), null, ""));
@@ -105,7 +117,7 @@ final class FlagRollout {
     }
 
     private Stage stage(ComponentFlags desired) {
-        if (trial != null) {
+        if (trial != null || (abandonedAt != null && nanos.getAsLong() - abandonedAt < TIMEOUT.toNanos())) {
             return Stage.TRYING;
         }
         if (state.reverted() != null) {
@@ -117,6 +129,9 @@ final class FlagRollout {
     private void beginIfDue(NodeSpec spec, Parser parser) throws IOException {
         ComponentFlags desired = spec.config().flags();
         NodeReports.Snapshot nodes = reports.snapshot();
+        if (spec.nodes().stream().anyMatch(node -> stageOf(node, spec, nodes) == Stage.REVERTED)) {
+            return;
+        }
         boolean componentFails =
                 hasFailedFor(CRASHING) && !nodes.of(spec.self()).problem().isEmpty();
         if (componentFails && desired.addsNothingTo(state.applied())) {
@@ -126,13 +141,12 @@ final class FlagRollout {
         // An alarm that Bowline has just cleared is about to return.
         boolean etcdIsFull = lastAlarm != null && nanos.getAsLong() - lastAlarm < TIMEOUT.toNanos();
         boolean repair = hasFailedFor(TIMEOUT) || etcdIsFull;
-        boolean stopped = spec.nodes().stream().anyMatch(node -> stageOf(node, spec, nodes) == Stage.REVERTED);
-        if (stopped || !(works || repair)) {
-            return; // the status reports both
+        if (!works && !repair) {
+            return; // the status reports why
         }
         pending = obstacle(spec, nodes).map(cause -> "The new flags are waiting for " + cause);
         if (pending.isEmpty()) {
-            Optional<String> rejection = parser.problem(desired);
+            Optional<String> rejection = findRejection(desired, parser);
             if (rejection.isPresent()) {
                 revert(desired, rejection.get());
             } else {
@@ -141,19 +155,34 @@ final class FlagRollout {
         }
     }
 
+    private Optional<String> findRejection(ComponentFlags flags, Parser parser) throws IOException {
+        long size = Files.exists(database) ? Files.size(database) : 0;
+        if (flags.etcdQuota() < state.applied().etcdQuota() && flags.etcdQuota() <= size) {
+            return Optional.of("etcd's database has %s, so it would be full with the new quota"
+                    .formatted(CommandOutput.size(size)));
+        }
+        return parser.problem(flags);
+    }
+
     private boolean hasFailedFor(Duration time) {
         return failingSince != null && nanos.getAsLong() - failingSince >= time.toNanos();
     }
 
-    private static Optional<String> obstacle(NodeSpec spec, NodeReports.Snapshot nodes) {
+    private Optional<String> obstacle(NodeSpec spec, NodeReports.Snapshot nodes) {
+        ComponentFlags desired = spec.config().flags();
         for (Peer node : spec.nodes()) {
             Stage stage = stageOf(node, spec, nodes);
             boolean goesFirst = node.number() < spec.self().number() && stage != Stage.APPLIED;
-            if (nodes.isReachable(node) && (goesFirst || stage == Stage.TRYING)) {
+            boolean mayBeTryingEarlierFlags = node.role() == NodeRole.CONTROL_PLANE
+                    && !node.equals(spec.self())
+                    && nodes.reportsOtherFlags(node, desired);
+            if (nodes.isReachable(node) && (goesFirst || stage == Stage.TRYING || mayBeTryingEarlierFlags)) {
                 return Optional.of("the node " + node.name());
             }
         }
-        return spec.isControlPlane() && UpgradeRules.restartCostsQuorum(spec, nodes.running(spec, "etcd"))
+        boolean restartsEtcd = spec.isControlPlane()
+                && !desired.of("etcd").equals(state.applied().of("etcd"));
+        return restartsEtcd && UpgradeRules.restartCostsQuorum(spec, nodes.running(spec, "etcd"))
                 ? Optional.of("the other control-plane nodes, because etcd could lose its quorum")
                 : Optional.empty();
     }
@@ -180,6 +209,7 @@ final class FlagRollout {
         boolean alarm = reports.snapshot().of(spec.self()).etcd() == EtcdState.ALARM;
         if (works) {
             failingSince = null;
+            abandonedAt = null;
         } else if (failingSince == null) {
             failingSince = now;
         }
@@ -216,6 +246,7 @@ final class FlagRollout {
 
     private void revert(ComponentFlags flags, String cause) throws IOException {
         save(new State(state.applied(), flags, cause));
+        abandonedAt = null;
         trial = null;
         repairs.record("flags", "Reverted the new flags on this node: " + cause);
     }

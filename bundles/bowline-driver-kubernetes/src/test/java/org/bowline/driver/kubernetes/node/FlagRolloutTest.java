@@ -17,6 +17,7 @@ import java.util.Set;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.testkit.MemoryAudit;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FlagRolloutTest {
     private static final List<String> NEW = List.of("--max-pods=200");
+    private static final int DATABASE_BYTES = 8192;
 
     private final TestCluster cluster = new TestCluster();
     private final MemoryAudit audit = new MemoryAudit(FIRST.host());
@@ -44,10 +46,16 @@ class FlagRolloutTest {
     @BeforeEach
     void startWithoutFlags() throws IOException {
         for (Peer node : cluster.nodes) {
+            Files.createDirectories(database(node).getParent());
+            Files.write(database(node), new byte[DATABASE_BYTES]);
             restartAgent(node);
         }
         allWorkAfter(Duration.ZERO);
-        cluster.parameters.put("kubelet-flags", NEW.get(0));
+        desire("kubelet-flags", NEW.get(0));
+    }
+
+    private Path database(Peer node) {
+        return new NodePaths(root.resolve(node.name())).etcd().resolve("member/snap/db");
     }
 
     private void restartAgent(Peer node) throws IOException {
@@ -59,6 +67,16 @@ class FlagRolloutTest {
     private void round(Peer node, Optional<String> problem, boolean crashing) throws IOException {
         rollouts.get(node).advance(cluster.spec(node), flags -> rejection);
         rollouts.get(node).observe(cluster.spec(node), problem, crashing, component -> !held.contains(component));
+    }
+
+    /** Changes a parameter, which the other control-plane nodes notice before the first one does. */
+    private void desire(String parameter, String value) throws IOException {
+        cluster.parameters.put(parameter, value);
+        for (Peer node : List.of(SECOND, THIRD)) {
+            cluster.reports(node)
+                    .publish(new FlagReport(
+                            cluster.spec(node).config().flags().fingerprint(), FlagReport.Stage.WAITING, ""));
+        }
     }
 
     private void allWorkAfter(Duration delay) throws IOException {
@@ -109,7 +127,7 @@ class FlagRolloutTest {
         assertThat(rollouts.get(SECOND).pending()).isEmpty();
         assertThat(audit.events()).singleElement().returns("kubernetes.repair", AuditEvent::action);
 
-        cluster.parameters.remove("kubelet-flags");
+        desire("kubelet-flags", "");
         allWorkAfter(Duration.ZERO);
         assertThat(rollouts.get(FIRST).reversion()).isEmpty();
     }
@@ -126,6 +144,7 @@ class FlagRolloutTest {
 
     @Test
     void noTrialRisksTheQuorum() throws IOException {
+        desire("etcd-flags", "--log-level=warn");
         cluster.powerOff(THIRD);
 
         round(FIRST, Optional.empty(), false);
@@ -151,11 +170,11 @@ class FlagRolloutTest {
 
     @Test
     void aLargerQuotaIsKeptAlthoughOnlyAllMembersTogetherEndTheAlarm() throws IOException {
-        cluster.parameters.remove("kubelet-flags");
+        desire("kubelet-flags", "");
         cluster.report(FIRST, EtcdState.ALARM, "kube-scheduler");
         round(FIRST, Optional.of("kube-scheduler has exited"), true);
 
-        cluster.parameters.put("etcd-flags", "--quota-backend-bytes=4000000000");
+        desire("etcd-flags", "--quota-backend-bytes=4000000000");
         for (int i = 0; i < 3; i++) {
             round(FIRST, Optional.of("kube-scheduler has exited"), true);
             now += FlagRollout.TIMEOUT.toNanos();
@@ -167,9 +186,9 @@ class FlagRolloutTest {
 
     @Test
     void aNodeWithAnotherProblemDoesNotHoldTheRestForEver() throws IOException {
-        cluster.parameters.remove("kubelet-flags");
+        desire("kubelet-flags", "");
         round(FIRST, Optional.of("a firewall"), false);
-        cluster.parameters.put("kubelet-flags", NEW.get(0));
+        desire("kubelet-flags", NEW.get(0));
         round(FIRST, Optional.of("a firewall"), false);
         assertThat(withNewFlags()).isEmpty();
 
@@ -195,9 +214,9 @@ class FlagRolloutTest {
     @Test
     void flagsWithWhichTheirComponentNeverRanAreNotKept() throws IOException {
         held = Set.of("kubelet");
-        cluster.parameters.remove("kubelet-flags");
+        desire("kubelet-flags", "");
         round(FIRST, Optional.of("no API"), false);
-        cluster.parameters.put("kubelet-flags", NEW.get(0));
+        desire("kubelet-flags", NEW.get(0));
 
         for (int i = 0; i < 3; i++) {
             now += FlagRollout.TIMEOUT.toNanos();
@@ -205,5 +224,71 @@ class FlagRolloutTest {
         }
 
         assertThat(withNewFlags()).isEmpty();
+    }
+
+    @Test
+    void flagsThatDoNotRestartEtcdAreTriedWhileAMemberIsDown() throws IOException {
+        cluster.powerOff(THIRD);
+
+        round(FIRST, Optional.empty(), false);
+
+        assertThat(withNewFlags()).containsExactly(FIRST);
+    }
+
+    @Test
+    void aChangeDuringATrialWaitsUntilThatNodeWorksAgain() throws IOException {
+        allWorkAfter(Duration.ZERO);
+        allWorkAfter(FlagRollout.STABLE);
+        cluster.parameters.remove("kubelet-flags");
+
+        round(FIRST, Optional.empty(), false);
+        round(SECOND, Optional.of("restarting"), false);
+        round(THIRD, Optional.empty(), false);
+        round(FIRST, Optional.empty(), false);
+        assertThat(withNewFlags()).containsExactly(FIRST);
+
+        allWorkAfter(Duration.ZERO);
+        allWorkAfter(Duration.ZERO);
+        assertThat(withNewFlags()).isEmpty();
+    }
+
+    @Test
+    void aRemovalThatAnotherNodeHasRevertedIsNotAdoptedByABrokenNode() throws IOException {
+        for (int i = 0; i <= cluster.nodes.size(); i++) {
+            allWorkAfter(FlagRollout.STABLE);
+        }
+        desire("kubelet-flags", "");
+        rejection = Optional.of("rejected");
+        allWorkAfter(Duration.ZERO);
+        cluster.report(SECOND, EtcdState.UNKNOWN, "kubelet");
+
+        round(SECOND, Optional.of("broken"), true);
+        now += FlagRollout.CRASHING.toNanos();
+        round(SECOND, Optional.of("broken"), true);
+
+        assertThat(withNewFlags()).contains(SECOND);
+    }
+
+    @Test
+    void aQuotaBelowTheDatabasesSizeIsNotTried() throws IOException {
+        desire("etcd-flags", "--quota-backend-bytes=" + (DATABASE_BYTES - 1));
+
+        round(FIRST, Optional.empty(), false);
+
+        assertThat(rollouts.get(FIRST).current().of("etcd")).isEmpty();
+        assertThat(rollouts.get(FIRST).reversion().orElseThrow()).contains("quota");
+    }
+
+    @Test
+    void onlyANewMemberStartsWithALargerQuotaAtOnce() throws IOException {
+        desire("etcd-flags", "--log-level=warn --quota-backend-bytes=4000000000");
+        Files.delete(database(THIRD));
+
+        round(SECOND, Optional.empty(), false);
+        round(THIRD, Optional.of("starting"), false);
+
+        assertThat(rollouts.get(SECOND).current().of("etcd")).isEmpty();
+        assertThat(rollouts.get(THIRD).current().byComponent())
+                .containsOnly(Map.entry("etcd", List.of("--quota-backend-bytes=4000000000")));
     }
 }
