@@ -58,13 +58,25 @@ public final class EtcdMaintenance {
         if (alarms.isEmpty()) {
             defragmentAll(members, false);
         } else if (repairs.tryBegin("etcd alarm")) {
+            clear(alarms, usage, members);
+        }
+    }
+
+    /** Also clears the alarm if no space can be freed, because the quota may have been raised. Otherwise it returns. */
+    private void clear(List<Etcd.Alarm> alarms, Etcd.Usage usage, Members members) throws IOException {
+        try {
             etcd.compact(usage.revision(), TIMEOUT);
             defragmentAll(members, true);
+        } catch (IOException e) {
+            IOException failure = new IOException("Cannot free space in etcd: " + e.getMessage(), e);
+            repairs.recordFailure("etcd", failure);
+            throw failure;
+        } finally {
             for (Etcd.Alarm alarm : alarms) {
                 etcd.disarm(alarm);
             }
-            repairs.record("etcd", "Compacted and defragmented etcd, and cleared the alarm that its database was full");
         }
+        repairs.record("etcd", "Compacted and defragmented etcd, and cleared the alarm that its database was full");
     }
 
     /** A full etcd accepts no changes anyway, so only then may a member be interrupted while another is down. */

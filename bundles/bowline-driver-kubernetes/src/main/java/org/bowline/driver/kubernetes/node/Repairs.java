@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.node;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,5 +53,10 @@ public final class Repairs {
     void record(String component, String detail) {
         LOG.warn("{}", detail);
         audit.record(AuditEvent.done(Actor.SYSTEM, "kubernetes.repair", component, detail));
+    }
+
+    /** Records a repair that has failed. */
+    void recordFailure(String component, IOException failure) {
+        audit.record(AuditEvent.failed(Actor.SYSTEM, "kubernetes.repair", component, failure));
     }
 }

@@ -232,7 +232,7 @@ public final class StatusRules {
             return List.of(
                     new Reason(
                             "etcd on " + hostName + " has raised an alarm and refuses changes",
-                            "Bowline compacts a full database within minutes. If the alarm returns, delete objects, or set a larger --quota-backend-bytes in the parameter etcd-flags."));
+                            "Bowline compacts a full database within minutes, and reports the outcome in Activity on the node of etcd's leader. If the alarm returns, delete objects, or set a larger --quota-backend-bytes in the parameter etcd-flags."));
         }
         Optional<String> broken = Daemons.namesFor(node.role()).stream()
                 .filter(daemon -> !report.runs(daemon))

@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
@@ -37,6 +38,7 @@ class EtcdMaintenanceApiIT implements EtcdMaintenance.Members {
     private final Etcd etcd;
     private final EtcdMaintenance maintenance;
     private boolean allWork = true;
+    private boolean diskIsFull;
 
     EtcdMaintenanceApiIT(@TempDir(factory = TempDirFactory.Standard.class) Path config) throws IOException {
         Files.copy(SERVER.kubeconfig().resolveSibling("cert.pem"), config.resolve("node.crt"));
@@ -64,7 +66,10 @@ class EtcdMaintenanceApiIT implements EtcdMaintenance.Members {
     }
 
     @Override
-    public void defragment(Peer node, boolean full) {
+    public void defragment(Peer node, boolean full) throws IOException {
+        if (diskIsFull) {
+            throw new IOException("No space on " + node.name());
+        }
         requests.add(node.name() + " " + full);
     }
 
@@ -102,6 +107,18 @@ class EtcdMaintenanceApiIT implements EtcdMaintenance.Members {
         maintenance.run(this);
 
         assertThat(etcd.status().state()).isEqualTo(EtcdState.ALARM);
+    }
+
+    @Test
+    void aFailedRepairIsRecordedAndLetsALargerQuotaTakeEffect() throws Exception {
+        etcd.put("/history", new byte[1]);
+        raiseAlarm();
+        diskIsFull = true;
+
+        assertThatIOException().isThrownBy(() -> maintenance.run(this));
+
+        assertThat(audit.events()).singleElement().asString().contains("No space on b");
+        assertThat(etcd.alarms()).isEmpty();
     }
 
     @Test
