@@ -13,10 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
+import org.bowline.driver.kubernetes.status.WorkloadRules;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
 
@@ -26,12 +30,19 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(30); // between nodes
     private static final Duration STUCK = Duration.ofMinutes(1); // after the end of a pod's grace period
 
-    /** A Deployment or a StatefulSet. */
-    private record Workload(HasMetadata object, Map<String, String> selector, int replicas) {
+    /** A Deployment, a StatefulSet, or another controller of pods, such as the custom resource of an operator. */
+    private record Workload(String namespace, String name, Predicate<Pod> member, int replicas) {
+        static Workload of(HasMetadata object, LabelSelector selector, int replicas) {
+            Map<String, String> labels = selector.getMatchLabels();
+            return new Workload(
+                    object.getMetadata().getNamespace(),
+                    DrainRules.name(object),
+                    pod -> !labels.isEmpty() && KubernetesObjects.hasLabels(pod, labels),
+                    replicas);
+        }
+
         boolean owns(Pod pod) {
-            return object.getMetadata().getNamespace().equals(pod.getMetadata().getNamespace())
-                    && !selector.isEmpty()
-                    && KubernetesObjects.hasLabels(pod, selector);
+            return namespace.equals(pod.getMetadata().getNamespace()) && member.test(pod);
         }
     }
 
@@ -83,10 +94,11 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
     List<Pod> nextEvictions(List<Pod> leaving, boolean patient) {
         List<Pod> remaining = new ArrayList<>(leaving);
         remaining.removeIf(Pod::isMarkedForDeletion);
+        List<Workload> workloads = workloadsOf(remaining);
         List<Pod> evictions = new ArrayList<>();
         for (Pod pod : List.copyOf(remaining)) {
             remaining.remove(pod);
-            if (patient && isLastReplica(pod, remaining)) {
+            if (patient && isLastReplica(pod, remaining, workloads)) {
                 remaining.add(pod);
             } else {
                 evictions.add(pod);
@@ -95,8 +107,8 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
         return evictions;
     }
 
-    private boolean isLastReplica(Pod pod, List<Pod> neighbours) {
-        Optional<Workload> replicated = workloads(pod.getMetadata().getNamespace())
+    private boolean isLastReplica(Pod pod, List<Pod> neighbours, List<Workload> workloads) {
+        Optional<Workload> replicated = workloads.stream()
                 .filter(workload -> workload.owns(pod) && workload.replicas() > 1)
                 .findFirst();
         if (replicated.isEmpty() || !KubernetesObjects.isReady(pod)) {
@@ -116,13 +128,9 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
             List<Pod> pods = state.pods().all().stream()
                     .filter(pod -> node.name().equals(pod.getSpec().getNodeName()) && serves(pod))
                     .toList();
-            pods.stream()
-                    .map(pod -> pod.getMetadata().getNamespace())
-                    .distinct()
-                    .flatMap(this::workloads)
-                    .filter(workload -> pods.stream().anyMatch(workload::owns))
-                    .forEach(workload ->
-                            downtime(workload, node).ifPresent(what -> plan.change(name(workload.object()), what)));
+            workloadsOf(pods)
+                    .forEach(
+                            workload -> downtime(workload, node).ifPresent(what -> plan.change(workload.name(), what)));
             for (Pod pod : pods) {
                 if (controller(pod).isEmpty()) {
                     plan.change(name(pod), untilBack(node) + ", because it has no controller");
@@ -184,21 +192,69 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
     }
 
     private Stream<Pod> podsOf(Workload workload) {
-        return state.pods().in(workload.object().getMetadata().getNamespace()).stream()
-                .filter(workload::owns);
+        return state.pods().in(workload.namespace()).stream().filter(workload::owns);
     }
 
-    private Stream<Workload> workloads(String namespace) {
+    /** Returns how many pods each workload lacks, by a name for users. */
+    Map<String, Integer> missingReplicas() {
+        List<String> lost = nodes.stream()
+                .filter(KubernetesAccess.Node::lost)
+                .map(KubernetesAccess.Node::name)
+                .toList();
+        Map<String, Integer> missing = new TreeMap<>();
+        WorkloadRules.list(state, lost)
+                .forEach(workload ->
+                        missing.put(workload.kind() + " " + workload.name(), workload.desired() - workload.ready()));
+        state.pods().all().stream()
+                .map(pod -> pod.getMetadata().getNamespace())
+                .distinct()
+                .flatMap(this::otherControllers)
+                .forEach(workload -> missing.put(
+                        workload.name(),
+                        workload.replicas()
+                                - (int) podsOf(workload).filter(this::serves).count()));
+        missing.values().removeIf(count -> count <= 0);
+        return missing;
+    }
+
+    private List<Workload> workloadsOf(List<Pod> pods) {
+        return pods.stream()
+                .map(pod -> pod.getMetadata().getNamespace())
+                .distinct()
+                .flatMap(namespace -> Stream.concat(builtIn(namespace), otherControllers(namespace)))
+                .filter(workload -> pods.stream().anyMatch(workload::owns))
+                .toList();
+    }
+
+    private Stream<Workload> builtIn(String namespace) {
         return Stream.concat(
                 state.statefulSets().in(namespace).stream()
-                        .map(set -> new Workload(
-                                set,
-                                set.getSpec().getSelector().getMatchLabels(),
-                                set.getSpec().getReplicas())),
+                        .map(set -> Workload.of(
+                                set, set.getSpec().getSelector(), set.getSpec().getReplicas())),
                 state.deployments().in(namespace).stream()
-                        .map(set -> new Workload(
-                                set,
-                                set.getSpec().getSelector().getMatchLabels(),
-                                set.getSpec().getReplicas())));
+                        .map(set -> Workload.of(
+                                set, set.getSpec().getSelector(), set.getSpec().getReplicas())));
+    }
+
+    /** Their desired number of replicas is unknown, so the pods that exist are counted. Jobs serve nobody. */
+    private Stream<Workload> otherControllers(String namespace) {
+        List<Workload> known = builtIn(namespace).toList();
+        Map<String, List<Pod>> byController = state.pods().in(namespace).stream()
+                .filter(pod -> mustLeave(pod) && !pod.isMarkedForDeletion())
+                .filter(pod -> known.stream().noneMatch(workload -> workload.owns(pod)))
+                .collect(Collectors.groupingBy(DrainRules::controllerName, TreeMap::new, Collectors.toList()));
+        return byController.entrySet().stream()
+                .filter(group -> !group.getKey().startsWith("Job "))
+                .map(group -> new Workload(
+                        namespace,
+                        group.getKey(),
+                        pod -> controllerName(pod).equals(group.getKey()),
+                        group.getValue().size()));
+    }
+
+    private static String controllerName(Pod pod) {
+        return controller(pod)
+                .map(owner -> owner.getKind() + " " + pod.getMetadata().getNamespace() + "/" + owner.getName())
+                .orElse("");
     }
 }

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -19,7 +18,6 @@ import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
-import org.bowline.driver.kubernetes.status.WorkloadRules;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
@@ -161,16 +159,7 @@ public final class KubernetesDrainer implements NodeDrainer {
 
     @Override
     public Map<String, Integer> missingReplicas() throws IOException {
-        DrainRules rules = rules();
-        List<String> lost = rules.nodes().stream()
-                .filter(KubernetesAccess.Node::lost)
-                .map(KubernetesAccess.Node::name)
-                .toList();
-        return WorkloadRules.list(rules.state(), lost).stream()
-                .filter(workload -> workload.ready() < workload.desired())
-                .collect(Collectors.toMap(
-                        workload -> workload.kind() + " " + workload.name(),
-                        workload -> workload.desired() - workload.ready()));
+        return rules().missingReplicas();
     }
 
     private DrainRules rules() throws IOException {

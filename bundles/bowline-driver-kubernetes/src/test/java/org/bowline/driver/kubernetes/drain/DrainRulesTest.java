@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -100,6 +101,28 @@ class DrainRulesTest {
                         "Pod default/bare-0 is down until host-a is back, because it has no controller");
         assertThat(DrainRules.mustLeave(bare)).isFalse();
         assertThat(evictions(true)).containsExactly("db-0", "single-0", "spread-0", "together-0");
+    }
+
+    @Test
+    void thePodsOfAnOperatorCountAsAWorkload() {
+        Pod primary = TestObjects.replica("db", 0, FIRST);
+        Pod standby = TestObjects.replica("db", 1, SECOND);
+        Pod job = TestObjects.replica("report", 0, FIRST);
+        primary.getMetadata().getOwnerReferences().get(0).setKind("Cluster");
+        standby.getMetadata().getOwnerReferences().get(0).setKind("Cluster");
+        job.getMetadata().getOwnerReferences().get(0).setKind("Job");
+        primary.getSpec()
+                .getVolumes()
+                .add(new VolumeBuilder()
+                        .withNewPersistentVolumeClaim("data", false)
+                        .build());
+        standby.getStatus().getConditions().clear();
+        objects.addAll(List.of(primary, standby, job));
+        local.addAll(List.of(primary, job));
+
+        assertThat(downtime()).singleElement().asString().startsWith("Cluster default/db is down until host-a");
+        assertThat(evictions(true)).containsExactly("report-0");
+        assertThat(rules().missingReplicas()).containsOnly(Map.entry("Cluster default/db", 1));
     }
 
     @Test
