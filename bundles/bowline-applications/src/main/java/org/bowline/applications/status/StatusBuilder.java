@@ -104,7 +104,9 @@ record StatusBuilder(
                             .anyMatch(pod ->
                                     node.name().equals(pod.pod().getSpec().getNodeName()));
             node.networkProblem()
-                    .filter(problem -> problem.service().isEmpty() ? usesNode : ownServices.contains(problem.service()))
+                    .filter(problem -> problem.services().isEmpty()
+                            ? usesNode
+                            : problem.services().stream().anyMatch(ownServices::contains))
                     .map(NetworkProblem::reason)
                     .ifPresent(reason -> causes.add(new Cause(Rank.NETWORK, reason.detail(), reason.fix())));
         }

@@ -114,7 +114,8 @@ class DnsOutageTest {
         dns("a", READY);
         dns("b", READY);
         pod("shop", "web", "a", READY);
-        var problem = new KubernetesAccess.NetworkProblem(new Reason("A firewall blocks pods", ""), service);
+        var problem = new KubernetesAccess.NetworkProblem(
+                new Reason("A firewall blocks pods", ""), service.isEmpty() ? List.of() : List.of(service));
 
         nodes.replaceAll(node -> node.name().equals(name)
                 ? new Node(name, HOST, name, "192.0.2.1", false, true, true, false, Optional.of(problem))

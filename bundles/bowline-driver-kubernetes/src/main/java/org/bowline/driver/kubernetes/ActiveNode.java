@@ -229,7 +229,7 @@ final class ActiveNode implements PathChecks.Source {
     }
 
     private static Optional<KubernetesAccess.NetworkProblem> networkProblem(CheckReport checks) {
-        return checks.failure().map(reason -> new KubernetesAccess.NetworkProblem(reason, checks.service()));
+        return checks.failure().map(reason -> new KubernetesAccess.NetworkProblem(reason, checks.services()));
     }
 
     NodeReports.Snapshot reports() {

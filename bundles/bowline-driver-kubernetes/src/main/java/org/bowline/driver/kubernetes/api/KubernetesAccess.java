@@ -100,7 +100,7 @@ public interface KubernetesAccess {
     /**
      * A path that does not work for the pods or the users of a node.
      *
-     * @param service the {@code namespace/name} of the only Service that is affected; empty if all may be
+     * @param services the {@code namespace/name} of the only Services that are affected; empty if all may be
      */
-    record NetworkProblem(Reason reason, String service) {}
+    record NetworkProblem(Reason reason, List<String> services) {}
 }

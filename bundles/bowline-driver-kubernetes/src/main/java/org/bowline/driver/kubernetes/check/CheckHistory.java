@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.check;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class CheckHistory {
     private final Map<Check, Finding> reported = new EnumMap<>(Check.class);
     private final Map<Check, Long> failingSince = new EnumMap<>(Check.class);
     private final Set<Check> failingNode = EnumSet.noneOf(Check.class); // in the last round
+    private final Set<Check> settled = EnumSet.noneOf(Check.class); // have passed, or failed for long enough
 
     /** @param nanos a monotonic clock */
     CheckHistory(LongSupplier nanos) {
@@ -64,6 +66,10 @@ final class CheckHistory {
         if (!isWorse || hasFailedFor(check, REPORT_AFTER)) {
             reported.put(check, finding);
         }
+        boolean awaitsCoreDns = check == Check.DNS && finding.owner() == Finding.Owner.NODE;
+        if (hasPassed(check) || hasFailedFor(check, awaitsCoreDns ? REPAIR_AFTER : REPORT_AFTER)) {
+            settled.add(check);
+        }
     }
 
     private boolean hasPassed(Check check) {
@@ -76,12 +82,14 @@ final class CheckHistory {
         return since != null && nanos.getAsLong() - since >= time.toNanos();
     }
 
-    /** Returns the Services to check thoroughly: all after a start or a new failure, and later only a failing one. */
+    /**
+     * Returns the Services to check thoroughly: all after a start or a new failure, and later only the failing ones.
+     */
     Predicate<String> suspects() {
         CheckReport report = report();
         boolean all = isUndecided()
-                || (report.failure().isPresent() && report.service().isEmpty());
-        return service -> all || service.equals(report.service());
+                || (report.failure().isPresent() && report.services().isEmpty());
+        return service -> all || report.services().contains(service);
     }
 
     /** Returns whether a check has only just begun to fail, or has yet to run. */
@@ -97,19 +105,37 @@ final class CheckHistory {
     }
 
     CheckReport report() {
+        return reportOf(reported);
+    }
+
+    /**
+     * Returns the report for other hosts. It omits the first failures after a start, while the node is still getting
+     * its pods and rules. Their checks are unknown until then.
+     */
+    CheckReport settledReport() {
+        Map<Check, Finding> known = new EnumMap<>(reported);
+        known.keySet().retainAll(settled);
+        return reportOf(known);
+    }
+
+    private static CheckReport reportOf(Map<Check, Finding> findings) {
         Map<Check, State> states = new EnumMap<>(Check.class);
-        reported.forEach((check, finding) -> states.put(check, finding.state()));
-        Finding first = firstFailure(Finding::failsNode)
-                .or(() -> firstFailure(Finding::hasFailed))
+        findings.forEach((check, finding) -> states.put(check, finding.state()));
+        Finding first = findings.values().stream()
+                .filter(Finding::hasFailed)
+                .min(Comparator.comparing(finding -> !finding.failsNode()))
                 .orElse(Finding.PASSED);
         Reason reason = first.reason().orElse(new Reason("", ""));
-        return new CheckReport(states, reason.detail(), reason.fix(), first.service(), first.failsNode());
+        return new CheckReport(states, reason.detail(), reason.fix(), first.services(), first.failsNode());
     }
 
     /** Returns why this node does not work for applications. */
     Optional<String> nodeProblem() {
-        Optional<String> failure =
-                firstFailure(Finding::failsNode).flatMap(Finding::reason).map(Reason::detail);
+        Optional<String> failure = reported.values().stream()
+                .filter(Finding::failsNode)
+                .findFirst()
+                .flatMap(Finding::reason)
+                .map(Reason::detail);
         boolean unchecked = failure.isEmpty() && (reported.isEmpty() || awaitsTargets());
         return unchecked ? Optional.of("The node's network has not been checked yet") : failure;
     }
@@ -129,9 +155,5 @@ final class CheckHistory {
                 .flatMap(one -> one.getValue().reason().stream())
                 .map(Reason::detail)
                 .findFirst();
-    }
-
-    private Optional<Finding> firstFailure(Predicate<Finding> kind) {
-        return reported.values().stream().filter(kind).findFirst();
     }
 }

@@ -16,6 +16,7 @@ import org.bowline.driver.kubernetes.check.CheckTargets.Endpoint;
 import org.bowline.driver.kubernetes.check.CheckTargets.PublishedPort;
 import org.bowline.driver.kubernetes.check.CheckTargets.PublishedService;
 import org.bowline.driver.kubernetes.check.Finding.Owner;
+import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.CheckReport.Check;
 import org.bowline.driver.kubernetes.model.CheckReport.State;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
@@ -24,7 +25,7 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 /**
  * Runs each check once, and finds the cause of a failure by trying the direct path. Single use.
  *
- * @param targets empty if no control-plane node has provided them yet
+ * @param targets empty if no control-plane node has provided them recently
  * @param suspect matches the Services, by {@code namespace/name}, that get several connections instead of one
  */
 record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes probes, Predicate<String> suspect) {
@@ -34,7 +35,6 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
     private static final String API_NAME = "kubernetes.default.svc.cluster.local";
     private static final int DNS_POD_PORT = 5353; // see addons.yaml
     private static final int MAX_NEIGHBOURS = 4; // in a large cluster, each node is still checked by several others
-    private static final int MAX_FAILED_SERVICES = 3; // each can take several timeouts
 
     /** Returns the findings in the order of the checks. Without a working DNS, the other paths are not tried. */
     Map<Check, Finding> run() throws IOException {
@@ -146,11 +146,14 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
             if (finding.hasFailed()) {
                 failures.add(finding);
             }
-            if (failures.size() == MAX_FAILED_SERVICES) {
+            if (failures.size() > CheckReport.MAX_SERVICES) { // each can take several timeouts
                 break;
             }
         }
-        return failures.stream().findFirst().orElse(known.services().isEmpty() ? Finding.SKIPPED : Finding.PASSED);
+        if (failures.isEmpty()) {
+            return known.services().isEmpty() ? Finding.SKIPPED : Finding.PASSED;
+        }
+        return Finding.ofServices(failures);
     }
 
     /** Checks the first port on which the pods listen, because charts often publish a port that is not in use. */

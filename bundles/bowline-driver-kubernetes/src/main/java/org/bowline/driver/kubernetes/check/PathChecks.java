@@ -38,7 +38,7 @@ public final class PathChecks {
     private final Attempts attempts = new Attempts();
     private final ReconcileLoop loop = new ReconcileLoop("bowline-kubernetes-checks", this::round);
 
-    private Optional<CheckTargets> targets = Optional.empty(); // the last known ones; guarded by probes
+    private final KnownTargets targets = new KnownTargets(System::nanoTime); // guarded by probes
 
     // Guarded by this.
     private @Nullable CheckHistory history; // null while the components are not running
@@ -104,7 +104,7 @@ public final class PathChecks {
                 return Duration.ZERO; // the findings may predate a restart
             }
             current.add(findings);
-            reports.publish(current.report());
+            reports.publish(current.settledReport());
             if (current.isUndecided()) {
                 return WHILE_UNDECIDED;
             }
@@ -126,10 +126,10 @@ public final class PathChecks {
 
     private Map<Check, Finding> measure(Predicate<String> suspect) {
         synchronized (probes) {
-            attempts.run("get the targets of the network checks", () -> targets = Optional.of(source.targets()));
+            attempts.run("get the targets of the network checks", () -> targets.update(source.targets()));
             ClusterHosts hosts = source.hosts();
             try {
-                return new CheckRound(hosts, targets, probes, suspect).run();
+                return new CheckRound(hosts, targets.current(), probes, suspect).run();
             } catch (IOException e) {
                 String problem = "The network checks cannot run on %s: %s"
                         .formatted(hosts.hostName(hosts.spec().self()), e.getMessage());

@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,14 +13,21 @@ import org.bowline.api.Reason;
  * @param states the state of each check; a missing one is unknown
  * @param problem the first failure, as a sentence that names the host or the Service; empty if no check has failed
  * @param fix empty if no check has failed
- * @param service the {@code namespace/name} of the only Service that the problem affects; empty if it affects more
+ * @param services the {@code namespace/name} of the only Services that the problem affects, at most
+ *     {@link #MAX_SERVICES}; empty if it may affect more
  * @param ownFault whether the cause is probably on the reporting node
  */
-public record CheckReport(Map<Check, State> states, String problem, String fix, String service, boolean ownFault) {
+public record CheckReport(
+        Map<Check, State> states, String problem, String fix, List<String> services, boolean ownFault) {
     /** The report of a node that has not run its checks since its components last started. */
-    public static final CheckReport NONE = new CheckReport(Map.of(), "", "", "", false);
+    public static final CheckReport NONE = new CheckReport(Map.of(), "", "", List.of(), false);
 
-    private static final int MAX_TEXT = 300; // characters; the report must fit in presence
+    public static final int MAX_SERVICES = 2;
+
+    // In characters; the report must fit in presence.
+    private static final int MAX_PROBLEM = 320;
+    private static final int MAX_FIX = 210;
+    private static final int MAX_NAME = 127;
 
     /** The checks, in the order in which they run. */
     public enum Check {
@@ -56,9 +64,11 @@ public record CheckReport(Map<Check, State> states, String problem, String fix, 
 
     public CheckReport {
         states = Map.copyOf(states);
-        problem = shorten(problem, MAX_TEXT);
-        fix = shorten(fix, MAX_TEXT);
-        service = shorten(service, MAX_TEXT / 2);
+        problem = shorten(problem, MAX_PROBLEM);
+        fix = shorten(fix, MAX_FIX);
+        services = services.size() > MAX_SERVICES
+                ? List.of()
+                : services.stream().map(name -> shorten(name, MAX_NAME)).toList();
     }
 
     /** A firewall rule can contain any character, but each must take only one byte in JSON. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bowline.api.peers.Presence;
@@ -64,7 +65,7 @@ class CheckHistoryTest {
         add(Duration.ZERO, Check.PUBLISHED_PORTS, fault);
         add(CheckHistory.REPAIR_AFTER, Check.PUBLISHED_PORTS, fault);
 
-        assertThat(history.report().service()).isEqualTo("shop/web");
+        assertThat(history.report().services()).containsExactly("shop/web");
         assertThat(history.suspects()).accepts("shop/web").rejects("shop/other");
 
         add(Duration.ZERO, Check.PUBLISHED_PORTS, PROXY); // only once
@@ -75,10 +76,8 @@ class CheckHistoryTest {
     @Test
     void theLongestReportFitsInPresence() {
         String text = "\"\u00e4".repeat(1000);
-        add(
-                Duration.ZERO,
-                Check.PUBLISHED_PORTS,
-                Finding.failed(Owner.NODE, text, text).of(text));
+        Finding failure = Finding.failed(Owner.OTHER, text, text).of(text);
+        add(Duration.ZERO, Check.PUBLISHED_PORTS, Finding.ofServices(List.of(failure, failure)));
 
         assertThat(Json.bytes(history.report()).length).isLessThanOrEqualTo(Presence.MAX_VALUE);
     }
@@ -92,5 +91,28 @@ class CheckHistoryTest {
 
         assertThat(history.nodeProblem()).isEmpty();
         assertThat(history.isUndecided()).isFalse();
+    }
+
+    @Test
+    void aNodeThatIsStartingItsDnsPodRaisesNoAlarm() {
+        Finding starting = Finding.failed(Owner.NODE, "not running", "fix");
+        add(Duration.ZERO, Check.DNS, starting);
+        add(CheckHistory.REPORT_AFTER, Check.DNS, starting);
+        assertThat(history.settledReport()).isEqualTo(CheckReport.NONE);
+        assertThat(history.nodeProblem()).isPresent();
+
+        add(CheckHistory.REPAIR_AFTER, Check.DNS, starting);
+        assertThat(history.settledReport().problem()).isEqualTo("not running");
+    }
+
+    @Test
+    void oldTargetsExpireBeforeTheyCanCauseARepair() {
+        KnownTargets targets = new KnownTargets(() -> now);
+        targets.update(new CheckTargets(Map.of(), List.of()));
+        now += CheckHistory.REPAIR_AFTER.toNanos() - 1;
+        assertThat(targets.current()).isPresent();
+
+        now++;
+        assertThat(targets.current()).isEmpty();
     }
 }

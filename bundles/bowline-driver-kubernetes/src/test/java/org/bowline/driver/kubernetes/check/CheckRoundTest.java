@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.check.CheckTargets.Endpoint;
 import org.bowline.driver.kubernetes.check.CheckTargets.PublishedPort;
@@ -25,6 +26,7 @@ import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks from the second node, in a network in which everything works unless a test breaks it. */
@@ -170,7 +172,7 @@ class CheckRoundTest implements Probes {
 
         broken.add("10.244.2.5:8080");
         assertFailure(Check.PUBLISHED_PORTS, Owner.OTHER, "web-1", "8080");
-        assertThat(run(SECOND).get(Check.PUBLISHED_PORTS).service()).isEqualTo("shop/web");
+        assertThat(run(SECOND).get(Check.PUBLISHED_PORTS).services()).containsExactly("shop/web");
     }
 
     @Test
@@ -186,5 +188,25 @@ class CheckRoundTest implements Probes {
         broken.addAll(List.of("192.0.2.100:443", "10.244.2.5:8443"));
 
         assertThat(run(SECOND)).containsEntry(Check.PUBLISHED_PORTS, Finding.PASSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2", "3, 0", "50, 0"})
+    void noFailingServiceIsHiddenByAnother(int count, int named) throws IOException {
+        broken.add("lan 192.0.2.100:80");
+        List<PublishedService> services = IntStream.range(0, count)
+                .mapToObj(number -> new PublishedService("shop/web-" + number, ports))
+                .toList();
+        CheckHistory history = new CheckHistory(() -> 0);
+
+        history.add(new CheckRound(
+                        cluster.seenFrom(SECOND),
+                        Optional.of(new CheckTargets(dnsPods, services)),
+                        this,
+                        service -> true)
+                .run());
+
+        assertThat(history.report().problem()).contains("Services", "192.0.2.100:80");
+        assertThat(history.report().services()).hasSize(named);
     }
 }

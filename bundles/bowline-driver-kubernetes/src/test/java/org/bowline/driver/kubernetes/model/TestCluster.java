@@ -80,7 +80,8 @@ public final class TestCluster {
         reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, problem));
         Map<CheckReport.Check, CheckReport.State> passed = Stream.of(CheckReport.Check.values())
                 .collect(Collectors.toMap(check -> check, check -> CheckReport.State.PASSED));
-        reports(node).publish(failed.length == 0 ? new CheckReport(passed, "", "", "", false) : CheckReport.NONE);
+        reports(node)
+                .publish(failed.length == 0 ? new CheckReport(passed, "", "", List.of(), false) : CheckReport.NONE);
     }
 
     public void missHeartbeats(Peer node, Duration silence) {

@@ -7,6 +7,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,7 +47,7 @@ class NetworkStatusTest {
     private void fail(Peer node, CheckReport.Check check, String problem) {
         cluster.reports(node)
                 .publish(new CheckReport(
-                        Map.of(check, CheckReport.State.FAILED), problem, "fix", "", node.equals(WORKER)));
+                        Map.of(check, CheckReport.State.FAILED), problem, "fix", List.of(), node.equals(WORKER)));
     }
 
     @Test
