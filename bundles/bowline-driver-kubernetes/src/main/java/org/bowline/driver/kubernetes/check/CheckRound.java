@@ -100,27 +100,25 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
                 .toList();
     }
 
+    /** Tries each server first, because the Service would lead to a blocked one only by chance. */
     private Finding checkApi() throws IOException {
         List<Peer> servers = hosts.reports().running(spec(), "kube-apiserver");
-        InetSocketAddress service = at(spec().config().apiAddress(), 443);
-        // The Service keeps the address of an API server that is down for a while, and that node reports why.
-        boolean passed = servers.size() < spec().controlPlane().size()
-                ? probes.connect(Collections.nCopies(THOROUGH, service), false).contains(true)
-                : allConnect("default/kubernetes", List.of(service), false);
-        if (passed) {
-            return Finding.PASSED;
-        }
         List<InetSocketAddress> direct = servers.stream()
                 .map(node -> at(node.address(), NodeSpec.API_PORT))
                 .toList();
         List<Boolean> reached = probes.connect(direct, false);
         int failed = reached.indexOf(false);
         String problem = "Pods on " + host() + " cannot reach ";
-        if (failed < 0) {
-            return serviceFailure(problem + "the Kubernetes API through its Service");
+        if (failed >= 0) {
+            boolean ownFault = !reached.contains(true) || servers.get(failed).equals(spec().self());
+            return networkFailure(problem + "the API server on " + hosts.hostName(servers.get(failed)), ownFault);
         }
-        boolean ownFault = !reached.contains(true) || servers.get(failed).equals(spec().self());
-        return networkFailure(problem + "the API server on " + hosts.hostName(servers.get(failed)), ownFault);
+        InetSocketAddress service = at(spec().config().apiAddress(), 443);
+        // The Service keeps the address of an API server that is down for a while, and that node reports why.
+        boolean passed = servers.size() < spec().controlPlane().size()
+                ? probes.connect(Collections.nCopies(THOROUGH, service), false).contains(true)
+                : allConnect("default/kubernetes", List.of(service), false);
+        return passed ? Finding.PASSED : serviceFailure(problem + "the Kubernetes API through its Service");
     }
 
     private Finding checkVirtualIp() throws IOException {

@@ -153,6 +153,14 @@ class CheckRoundTest implements Probes {
     }
 
     @Test
+    void aBlockedApiServerIsFoundEvenIfTheServiceChoosesTheOthers() throws IOException {
+        broken.add(SECOND.address() + ":6443");
+        cluster.powerOff(THIRD);
+
+        assertFailure(Check.API_SERVICE, Owner.NODE, "the API server on host-b");
+    }
+
+    @Test
     void oneBadEndpointOfTheApiCountsUnlessItsServerIsKnownToBeDown() throws IOException {
         halfBroken = "10.96.0.1:443";
         assertFailure(Check.API_SERVICE, Owner.PROXY, "through its Service");
