@@ -23,6 +23,7 @@ import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -101,6 +102,11 @@ public final class NodeHttpClient implements Closeable {
      * @return the problem as a clause, or empty if the endpoint responds with 200
      */
     public Optional<String> probe(String target) {
+        return probe(target, body -> Optional.empty());
+    }
+
+    /** Like {@link #probe(String)}, but also looks for a problem in the body of a successful response. */
+    public Optional<String> probe(String target, Function<String, Optional<String>> problemInBody) {
         Response response;
         try {
             response = send(request(target, PROBE_TIMEOUT));
@@ -108,7 +114,7 @@ public final class NodeHttpClient implements Closeable {
             return Optional.of("it does not respond");
         }
         if (response.statusCode() == 200) {
-            return Optional.empty();
+            return problemInBody.apply(response.body());
         }
         return Optional.of(response.body()
                 .lines()

@@ -237,7 +237,7 @@ public final class LocalNode {
         String epoch = Long.toString(recovery.epoch());
         Daemon.Probe kubelet = clients.probe("http://127.0.0.1:10248/healthz");
         daemons.runIf(containerd && api, "kubelet", commands, epoch + files.kubelet(), kubelet);
-        daemons.runIf(api, "kube-proxy", commands, epoch, clients.probe("http://127.0.0.1:10256/livez"));
+        daemons.runIf(api, "kube-proxy", commands, epoch, clients.proxyProbe());
     }
 
     /** A new kube-proxy rewrites its rules without interrupting the Services that work. */

@@ -2,8 +2,10 @@ package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.NodeHttpClient;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -47,6 +49,27 @@ final class NodeClients {
     /** Returns a health check of an absolute URL. */
     Daemon.Probe probe(String url) {
         return () -> http().probe(url);
+    }
+
+    /** Returns the health check of kube-proxy. */
+    Daemon.Probe proxyProbe() {
+        return () -> http().probe("http://127.0.0.1:10256/livez", NodeClients::proxyProblem);
+    }
+
+    private record ProxyHealth(@Nullable Map<String, FamilyHealth> status) {}
+
+    private record FamilyHealth(boolean healthy) {}
+
+    /**
+     * A kube-proxy that has never written its rules reports that it is healthy, while the rules of its predecessor pass
+     * the network checks. Since Kubernetes pull request 129271, it lists an IP family only after its first sync.
+     */
+    static Optional<String> proxyProblem(String health) {
+        boolean synced = Json.parse(health, ProxyHealth.class)
+                .map(ProxyHealth::status)
+                .filter(families -> families.containsKey("IPv4"))
+                .isPresent();
+        return synced ? Optional.empty() : Optional.of("it has not written its rules");
     }
 
     Etcd etcd() throws NotReadyException {
