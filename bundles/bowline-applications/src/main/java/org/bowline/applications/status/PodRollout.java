@@ -68,7 +68,10 @@ public final class PodRollout {
             return Optional.of(subject + " has not been processed by Kubernetes");
         }
         if (progress.outdated() > 0) {
-            return Optional.of(subject + " has not updated all of its pods");
+            return Optional.of(subject
+                    + (isPaused(workload)
+                            ? " is paused, so it cannot update its pods"
+                            : " has not updated all of its pods"));
         }
         // The status lags behind a pod that has just crashed, and only the status allows for minReadySeconds.
         List<PodState> pods = pods(workload);
@@ -77,6 +80,15 @@ public final class PodRollout {
         return ready < progress.desired() && !lacksOnlyLostPods(workload, pods)
                 ? Optional.of("%s has %d of %d ready pods".formatted(subject, ready, progress.desired()))
                 : Optional.empty();
+    }
+
+    private boolean isPaused(Resource workload) {
+        return workload.kind().equals("Deployment")
+                && cluster.deployments()
+                        .get(workload.namespace(), workload.name())
+                        .filter(deployment ->
+                                Boolean.TRUE.equals(deployment.getSpec().getPaused()))
+                        .isPresent();
     }
 
     /** A DaemonSet that tolerates every taint still counts a lost host, and cannot run that pod elsewhere. */

@@ -87,6 +87,14 @@ class PodRolloutTest {
     }
 
     @Test
+    void aPausedDeploymentIsNamedAsTheCause() {
+        Deployment paused =
+                workload(Deployment.class, "replicas: 4, paused: true", "replicas: 4, availableReplicas: 4");
+
+        assertThat(pending(paused)).singleElement().asString().contains("paused");
+    }
+
+    @Test
     void aStatefulSetKeepsOnlyThePodsBelowItsPartition() {
         String partition = "{type: RollingUpdate, rollingUpdate: {partition: 1}}";
 
