@@ -238,6 +238,23 @@ class DefinitionsApiIT extends ModuleFixture {
     }
 
     @Test
+    void anInstallationThatCouldDeleteExistingObjectsWithTheirDefinitionIsRefused() throws IOException {
+        content.addPackage("1.0.0", definition(SIZE));
+        complete(install(""));
+        complete(upgrade(""));
+        complete(uninstall());
+        assertThat(install("").plan().refused()).isEmpty();
+
+        api.raw(
+                "/apis/" + apiGroup() + "/v1/namespaces/default/queues",
+                "POST",
+                Map.of("apiVersion", apiGroup() + "/v1", "kind", "Queue", "metadata", Map.of("name", "orders")));
+
+        assertThat(refusal(ApplicationRefusals.DEFINITION_REJECTED, () -> start(install(""))))
+                .contains("has objects");
+    }
+
+    @Test
     void anInvalidCopyOfAHookIsNotApplied() throws IOException {
         String hook = "metadata: {annotations: {helm.sh/hook: pre-install}, ";
         addPackage("1.0.0", definition("size: {type: whole}"), definition(SIZE).replace("metadata: {", hook));

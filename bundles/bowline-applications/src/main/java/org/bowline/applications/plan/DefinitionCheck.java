@@ -95,6 +95,7 @@ final class DefinitionCheck {
             }
             if (first && current.succeeded() && mustBeAdopted(key)) {
                 checkOwner(key.name(), current.body());
+                checkObjects(definition, current.body());
             }
             findings.put(key, compare(key, current, rejection == null ? dryRun.body() : definition.tree(), rejection));
         }
@@ -138,6 +139,31 @@ final class DefinitionCheck {
         plan.refuse(
                 ApplicationRefusals.DEFINITION_REJECTED,
                 "The definition " + name + " is among the chart's templates, but " + reason);
+    }
+
+    /** A failed installation is removed again, and Helm then deletes even a definition that it has only adopted. */
+    private void checkObjects(ChartObject definition, JsonNode current) throws IOException {
+        String policy = definition
+                .tree()
+                .at("/metadata/annotations")
+                .path("helm.sh/resource-policy")
+                .asText();
+        if (plan.action() != Action.INSTALL || policy.equals("keep")) {
+            return;
+        }
+        String version = current.at("/spec/versions")
+                .valueStream()
+                .filter(one -> one.path("served").asBoolean())
+                .map(one -> one.path("name").asText())
+                .findFirst()
+                .orElse("");
+        String apiVersion = current.at("/spec/group").asText() + "/" + version;
+        if (!server.allMatch(apiVersion, current.at("/spec/names/kind").asText(), object -> false)) {
+            plan.refuse(
+                    ApplicationRefusals.DEFINITION_REJECTED,
+                    "The definition " + definition.key().name()
+                            + " has objects, which Helm would delete if the installation failed. Turn it off in the chart's values, or save and delete those objects");
+        }
     }
 
     private static String belongsTo(Ownership owner) {
