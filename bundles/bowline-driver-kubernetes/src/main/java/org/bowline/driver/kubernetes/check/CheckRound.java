@@ -156,6 +156,13 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
 
     /** Checks the first port on which the pods listen, because charts often publish a port that is not in use. */
     private Finding checkService(PublishedService service) throws IOException {
+        if (service.ports().isEmpty()) {
+            return Finding.failed(
+                            Owner.OTHER,
+                            "The Service " + service.name() + " names a target port that none of its pods has",
+                            "Check the names of the ports in the application's values.")
+                    .of(service.name());
+        }
         List<Endpoint> silent = new ArrayList<>();
         for (PublishedPort port : service.ports()) {
             boolean local = allConnect(service.name(), localEntrances(port), false);

@@ -13,7 +13,10 @@ public record CheckTargets(Map<String, String> dnsPods, List<PublishedService> s
     /** A port with this many endpoints may have more. */
     static final int MAX_ENDPOINTS = 12;
 
-    /** @param name {@code namespace/name} */
+    /**
+     * @param name {@code namespace/name}
+     * @param ports empty if the Service names only ports that its pods do not have
+     */
     public record PublishedService(String name, List<PublishedPort> ports) {}
 
     /**

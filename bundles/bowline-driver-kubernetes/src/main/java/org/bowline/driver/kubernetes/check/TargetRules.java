@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.check.CheckTargets.Endpoint;
 import org.bowline.driver.kubernetes.check.CheckTargets.PublishedPort;
@@ -38,8 +39,7 @@ public final class TargetRules {
         }
         List<PublishedService> services = state.services().all().stream()
                 .filter(TargetRules::canBeChecked)
-                .map(service -> describe(service, state, lost))
-                .filter(service -> !service.ports().isEmpty())
+                .flatMap(service -> describe(service, state, lost).stream())
                 .limit(MAX_SERVICES)
                 .toList();
         return new CheckTargets(dnsPods, services);
@@ -56,20 +56,27 @@ public final class TargetRules {
                 && !Boolean.TRUE.equals(spec.getPublishNotReadyAddresses());
     }
 
-    private static PublishedService describe(Service service, ClusterState state, List<Peer> lost) {
+    /** Returns empty if the Service has no ready pod, or publishes no TCP port. */
+    private static Optional<PublishedService> describe(Service service, ClusterState state, List<Peer> lost) {
         List<Pod> pods = readyPods(
                 state, service.getMetadata().getNamespace(), service.getSpec().getSelector(), lost);
         boolean balanced = LoadBalancers.hasAddress(service);
-        List<PublishedPort> ports = service.getSpec().getPorts().stream()
+        List<PublishedPort> published = service.getSpec().getPorts().stream()
                 .filter(port -> "TCP".equals(port.getProtocol()))
                 .map(port -> new PublishedPort(
                         balanced ? port.getPort() : 0,
                         Objects.requireNonNullElse(port.getNodePort(), 0),
                         endpoints(port, pods)))
-                .filter(port -> !port.endpoints().isEmpty() && (balanced || port.nodePort() != 0))
+                .filter(port -> balanced || port.nodePort() != 0)
+                .toList();
+        if (pods.isEmpty() || published.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PublishedPort> ports = published.stream()
+                .filter(port -> !port.endpoints().isEmpty())
                 .limit(MAX_PORTS)
                 .toList();
-        return new PublishedService(KubernetesObjects.fullName(service), ports);
+        return Optional.of(new PublishedService(KubernetesObjects.fullName(service), ports));
     }
 
     private static List<Endpoint> endpoints(ServicePort port, List<Pod> pods) {
@@ -87,7 +94,7 @@ public final class TargetRules {
         if (target.getIntVal() != null) {
             return Optional.of(target.getIntVal());
         }
-        return pod.getSpec().getContainers().stream()
+        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
                 .flatMap(container -> container.getPorts().stream())
                 .filter(declared -> target.getStrVal().equals(declared.getName()))
                 .map(ContainerPort::getContainerPort)

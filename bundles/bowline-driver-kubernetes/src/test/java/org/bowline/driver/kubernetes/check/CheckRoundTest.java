@@ -217,4 +217,11 @@ class CheckRoundTest implements Probes {
         assertThat(history.report().problem()).contains("Services", "192.0.2.100:80");
         assertThat(history.report().services()).hasSize(named);
     }
+
+    @Test
+    void aServiceThatLeadsToNoPortFails() throws IOException {
+        ports.clear();
+
+        assertFailure(Check.PUBLISHED_PORTS, Owner.OTHER, "shop/web", "target port");
+    }
 }

@@ -67,6 +67,21 @@ class TargetRulesTest {
         assertThat(services(starting)).isEmpty();
     }
 
+    @Test
+    void aNamedPortMayBelongToASidecar() {
+        Pod pod = pod("web", 1, FIRST);
+        pod.getSpec().setInitContainers(pod.getSpec().getContainers());
+        pod.getSpec().setContainers(List.of());
+
+        assertThat(services(pod).get(0).ports()).hasSize(1);
+    }
+
+    @Test
+    void aServiceWhosePodsLackItsNamedPortIsListedWithoutPorts() {
+        assertThat(services(TestObjects.replica("web", 1, FIRST)))
+                .containsExactly(new PublishedService("default/web", List.of()));
+    }
+
     static Stream<Consumer<Service>> exclusions() {
         return Stream.of(
                 service -> service.getMetadata().getAnnotations().put(TargetRules.ANNOTATION, "false"),
