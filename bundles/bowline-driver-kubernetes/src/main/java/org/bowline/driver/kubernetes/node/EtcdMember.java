@@ -107,6 +107,16 @@ final class EtcdMember {
         return hasData() && !state.joining();
     }
 
+    /** Returns whether a member that has joined has its database, but no file of its write-ahead log. */
+    boolean hasLostItsLog() throws IOException {
+        if (state.joining() || Files.notExists(data.resolve(DATABASE))) {
+            return false;
+        }
+        return !hasData()
+                || FileTree.children(data.resolve("member/wal")).stream()
+                        .noneMatch(file -> file.toString().endsWith(".wal"));
+    }
+
     boolean isJoining() {
         return state.joining();
     }
@@ -299,7 +309,11 @@ final class EtcdMember {
             write(self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            startJoining(requestAdmission(spec, state.epoch()));
+            if (hasLostItsLog()) {
+                rejoin(spec, EtcdRebuild.DIRECTORY);
+            } else {
+                startJoining(requestAdmission(spec, state.epoch()));
+            }
         }
     }
 

@@ -24,6 +24,7 @@ import org.bowline.driver.kubernetes.model.NotReadyException;
  */
 public final class LocalControlPlane {
     private static final Duration SNAPSHOT_WAIT = Duration.ofSeconds(5); // enough for a typical database
+    private static final String LOST_LOG = "The write-ahead log of etcd is missing";
 
     private final NodePaths paths;
     private final NodeReports reports;
@@ -164,7 +165,11 @@ public final class LocalControlPlane {
     private Optional<String> prepareMember(NodeSpec spec) throws IOException {
         rejoinIfRemoved(spec);
         Optional<String> damage = rebuildIfDamaged(spec);
+        boolean lostLog = member.hasLostItsLog();
         member.configure(spec, daemons.get("etcd"));
+        if (lostLog && member.isJoining()) {
+            recordRebuild(LOST_LOG);
+        }
         return damage;
     }
 
@@ -196,11 +201,16 @@ public final class LocalControlPlane {
     /** Returns the problem if the member's data is damaged, and it cannot be rebuilt. */
     private Optional<String> rebuildIfDamaged(NodeSpec spec) throws IOException {
         Daemon etcd = daemons.get("etcd");
-        String exit = etcd.problem();
-        if (etcd.state() != ComponentState.FAILED || !exit.contains(EtcdLog.DAMAGED)) {
+        if (etcd.state() != ComponentState.FAILED) {
             return Optional.empty();
         }
-        databaseDamaged = !EtcdLog.concernsOnlyTheLog(exit);
+        boolean loggedDamage = etcd.problem().contains(EtcdLog.DAMAGED);
+        // Without its log, etcd only reports that it cannot join. A first node may not have created one yet.
+        if (!loggedDamage && (spec.bootstraps() || !member.hasLostItsLog())) {
+            return Optional.empty();
+        }
+        String cause = loggedDamage ? etcd.problem() : LOST_LOG;
+        databaseDamaged = loggedDamage && !EtcdLog.concernsOnlyTheLog(cause);
         if (!rebuild.confirmDamage()) {
             return Optional.empty();
         }
@@ -209,12 +219,16 @@ public final class LocalControlPlane {
             stopDaemons();
             member.rejoin(spec, EtcdRebuild.DIRECTORY);
             forgetDamage();
-            repairs.record(
-                    "etcd",
-                    "Began to rebuild this node's etcd member from the others, and kept its old data in "
-                            + EtcdRebuild.DIRECTORY + "*. " + exit);
+            recordRebuild(cause);
         }
-        return obstacle.map(cause -> "The data of etcd is damaged. Bowline cannot rebuild it, because " + cause);
+        return obstacle.map(reason -> "The data of etcd is damaged. Bowline cannot rebuild it, because " + reason);
+    }
+
+    private void recordRebuild(String cause) {
+        repairs.record(
+                "etcd",
+                "Began to rebuild this node's etcd member from the others, and kept its old data in "
+                        + EtcdRebuild.DIRECTORY + "*. " + cause);
     }
 
     private Optional<String> checkEtcd(NodeSpec spec) throws IOException {

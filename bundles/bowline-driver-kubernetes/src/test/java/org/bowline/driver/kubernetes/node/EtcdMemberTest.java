@@ -305,6 +305,20 @@ class EtcdMemberTest {
         assertThat(others.requests).containsExactly("ADD_MEMBER 0");
     }
 
+    @Test
+    void aMemberThatHasLostItsLogKeepsItsDatabaseWhenItJoinsAgain() throws IOException {
+        Path segment = Files.createFile(log.resolveSibling("0000000000000000-0000000000000000.wal"));
+        assertThat(member().hasLostItsLog()).isFalse();
+        Files.delete(segment);
+        assertThat(member().hasLostItsLog()).isTrue();
+
+        FileTree.delete(log.getParent());
+        member().configure(spec, daemon);
+
+        assertThat(paths.node().resolve("etcd.before-rebuild/member/snap/db")).hasContent("intact");
+        assertThat(member().hasLostItsLog()).isFalse();
+    }
+
     private static boolean isRemoved(EtcdMember member, NodeSpec spec, boolean failed) {
         member.checkRemoval(spec, failed);
         return member.isRemoved();
