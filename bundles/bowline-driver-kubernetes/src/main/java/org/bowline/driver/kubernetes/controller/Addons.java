@@ -10,7 +10,7 @@ import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 
-/** Installs CoreDNS, and installs it again if it is deleted. Not thread-safe. */
+/** Installs CoreDNS, and installs it again if it is deleted or its Service no longer selects it. Not thread-safe. */
 public final class Addons {
     /** Reads the name of the CoreDNS image from a Kubernetes bundle. */
     public interface DnsImages {
@@ -29,7 +29,11 @@ public final class Addons {
     void reconcile(NodeSpec spec, ClusterState state) throws IOException {
         Digest bundle = spec.assignment().content().orElseThrow();
         boolean installed = state.daemonSets().get("kube-system", "coredns").isPresent()
-                && state.services().get("kube-system", "kube-dns").isPresent();
+                && state.services()
+                        .get("kube-system", "kube-dns")
+                        .filter(service -> Map.of("k8s-app", "kube-dns")
+                                .equals(service.getSpec().getSelector()))
+                        .isPresent();
         if (!bundle.equals(appliedBundle) || !installed) {
             Map<String, String> values = Map.of(
                     "dnsImage",

@@ -78,6 +78,12 @@ spec:
             httpGet: {path: /ready, port: 8181}
             periodSeconds: 2
             timeoutSeconds: 5
+          # A minute is long enough for a node that is only busy.
+          livenessProbe:
+            httpGet: {path: /health, port: 8080}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
           securityContext:
             runAsUser: 65532
             readOnlyRootFilesystem: true
