@@ -199,6 +199,13 @@ class SelfRepairLongIT extends KubernetesScenario {
             configure("kubelet-flags", "");
             awaitHealthy(NODES);
         });
+
+        // This kubelet is healthy, but the first node that has an application's pod rejects it.
+        configure("kubelet-flags", "--max-pods=1");
+        awaitProblem("were reverted on");
+        assertThat(rest().get("/kubernetes").at("/problems/0/detail").asText()).contains(" pod ");
+        configure("kubelet-flags", "");
+        awaitHealthy(NODES);
     }
 
     @Test
@@ -253,9 +260,27 @@ class SelfRepairLongIT extends KubernetesScenario {
         }
     }
 
-    /** The busy loops delay the kernel's work too, and a stopped agent sends no heartbeat at all. */
     @Test
     @Order(11)
+    void aDeletedEtcdLogAHungCoreDnsAndAnEditedDnsServiceAreRepaired() throws IOException {
+        Path node = edge(2).base().resolve("data/kubernetes/node");
+        String dns = site.on(worker, "pgrep -x coredns");
+        site.on(edge(2), "pkill -STOP -x etcd && rm %s/etcd/member/wal/*.wal && pkill -KILL -x etcd".formatted(node));
+        site.on(worker, "pkill -STOP -x coredns");
+        kubectl("set selector --namespace=kube-system service kube-dns k8s-app=other");
+
+        eventually(() -> assertThat(repairs(edge(2))).anyMatch(repair -> repair.contains("log of etcd is missing")));
+        eventually(() -> assertThat(site.on(worker, "pgrep -x coredns")).isNotEqualTo(dns));
+        assertThat(node.resolve("etcd.before-rebuild/member/snap/db")).isNotEmptyFile();
+        assertThat(get("service kube-dns -n kube-system")
+                        .at("/spec/selector/k8s-app")
+                        .asText())
+                .isEqualTo("kube-dns");
+    }
+
+    /** The busy loops delay the kernel's work too, and a stopped agent sends no heartbeat at all. */
+    @Test
+    @Order(12)
     void anOverloadedHostIsNotLost() throws Exception {
         Agent holder = virtualIpHolder();
         List<String> serving = nodesServingHello();
@@ -286,7 +311,7 @@ class SelfRepairLongIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void theOnlyNodeForWorkloadsKeepsItsPodsWithoutAnAgentAndAKubelet() throws Exception {
         configure("control-plane-workloads", "false");
         awaitHealthy(NODES);

@@ -81,6 +81,13 @@ final class FlagRollout {
         return trial == null ? state.applied() : trial.flags();
     }
 
+    /** Returns whether a node that worked before is trying new flags of its kubelet. */
+    boolean triesKubeletFlags() {
+        return trial != null
+                && !trial.repair()
+                && !trial.flags().of("kubelet").equals(state.applied().of("kubelet"));
+    }
+
     /** Returns what the node is waiting for, or empty if it has finished with the desired flags. */
     Optional<String> pending() {
         return pending;
@@ -199,7 +206,7 @@ final class FlagRollout {
      * Ends the trial if its outcome is clear. Call it after the daemons have been run.
      *
      * @param problem why the node does not work
-     * @param crashing whether a daemon has exited
+     * @param crashing whether the problem is unlikely to pass, because a daemon has exited or a pod was displaced
      * @param upToDate matches the components that are healthy with the current flags
      */
     void observe(NodeSpec spec, Optional<String> problem, boolean crashing, Predicate<String> upToDate)
@@ -240,7 +247,8 @@ final class FlagRollout {
             save(new State(flags, null, ""));
             trial = null;
         } else if (!passing && (keepsCrashing || now - before.began() >= TIMEOUT.toNanos())) {
-            revert(flags, problem.orElseThrow());
+            String timeout = "The node did not work within " + TIMEOUT.toMinutes() + " minutes. ";
+            revert(flags, (keepsCrashing ? "" : timeout) + problem.orElseThrow());
         }
     }
 

@@ -54,6 +54,7 @@ public final class LocalNode {
     private final NodeCredentials credentials;
     private final Installation installation;
     private final FlagRollout flags;
+    private final DisplacedPods displacedPods = new DisplacedPods();
     private final LocalControlPlane controlPlane;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
@@ -102,9 +103,11 @@ public final class LocalNode {
         }
         controlPlane.publishRecovery(recovery);
         Optional<String> ofComponents;
+        Optional<String> ofPods = Optional.empty();
         try {
             ofComponents = step(spec, recovery, registry);
             if (ofComponents.isEmpty()) {
+                ofPods = displacedPods.find(podsOf(spec));
                 ofComponents = restartProxyIfBroken(checks);
             }
         } catch (IOException e) {
@@ -121,7 +124,7 @@ public final class LocalNode {
         Optional<String> reported = ofComponents.or(() -> controlPlane.checkMembers(spec));
         publish(spec, controlPlane.checkForgotten(recovery).orElse(reported.orElse("")));
         Optional<String> problem = ofComponents.or(checks::verify);
-        flags.observe(spec, problem, isCrashing(), daemons::isUpToDate);
+        flags.observe(spec, ofPods.or(() -> problem), isCrashing() || ofPods.isPresent(), daemons::isUpToDate);
         if (problem.isEmpty()) {
             installation.deleteOtherVersions();
         }
@@ -192,6 +195,7 @@ public final class LocalNode {
     private CommandLines install(NodeSpec spec, Bundles.Programs programs, NodeConfiguration files) throws IOException {
         NodeRole role = spec.self().role();
         flags.advance(spec, next -> new CommandLines(programs, files.values(), next).findRejection(role));
+        displacedPods.track(flags.triesKubeletFlags(), podsOf(spec));
         CommandLines commands = new CommandLines(programs, files.values(), flags.current());
         if (!installation.isActive()) {
             installation.requireAccepted(commands, role);
@@ -200,6 +204,10 @@ public final class LocalNode {
         }
         controlPlane.endUpgrade();
         return commands;
+    }
+
+    private DisplacedPods.Source podsOf(NodeSpec spec) {
+        return () -> DisplacedPods.read(clients.http(), spec.self().name());
     }
 
     /** Containers from before a restore must not become ready through the restored API of another node. */

@@ -123,7 +123,7 @@ class FlagRolloutTest {
         allWorkAfter(FlagRollout.TIMEOUT);
 
         assertThat(withNewFlags()).isEmpty();
-        assertThat(rollouts.get(FIRST).reversion()).contains("broken");
+        assertThat(rollouts.get(FIRST).reversion().orElseThrow()).endsWith("broken");
         assertThat(rollouts.get(SECOND).pending()).isEmpty();
         assertThat(audit.events()).singleElement().returns("kubernetes.repair", AuditEvent::action);
 
