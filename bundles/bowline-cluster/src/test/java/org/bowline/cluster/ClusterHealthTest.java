@@ -31,4 +31,18 @@ class ClusterHealthTest extends FiveHosts {
 
         soon(() -> assertThat(c.view().cluster().orElseThrow().health()).isEmpty());
     }
+
+    @Test
+    void aStartingNodeDegradesTheClusterUnlessTheDriverFindsItHealthy() throws IOException {
+        a.change(new ClusterChange.Create("edge", FakeDriver.NAME, Optional.empty(), fleet.roles("a", "b"), Map.of()));
+        fleet.awaitRunning("a", "b");
+        soon(() -> assertThat(a.view().settled()).isTrue());
+        b.driver.slow = true;
+        soon(() -> assertThat(a.view().cluster().orElseThrow().degraded()).contains("b is not ready"));
+
+        a.driver.clusterHealth = Optional.of(new ClusterHealth(ClusterHealth.State.HEALTHY, ""));
+
+        soon(() -> assertThat(a.view().cluster().orElseThrow().degraded()).isEmpty());
+        assertThat(a.view().settled()).isFalse();
+    }
 }

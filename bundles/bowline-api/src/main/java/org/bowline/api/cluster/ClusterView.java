@@ -94,10 +94,12 @@ public record ClusterView(
         }
 
         private Optional<String> nodeProblems() {
+            // A node that works is also starting while it waits for its turn in a change. The driver knows which it is.
+            List<String> starting = health.isPresent() ? List.of() : describe(NodeState.STARTING, " is not ready");
             List<String> problems = Stream.of(
                             describe(NodeState.AWAY, " is unreachable"),
                             describe(NodeState.FAILED, " has failed"),
-                            describe(NodeState.STARTING, " is not ready"),
+                            starting,
                             describe(NodeState.RUNNING, " reports a problem"))
                     .flatMap(List::stream)
                     .toList();

@@ -53,6 +53,10 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
         }
         int nodes = view.cluster().get().nodes().size();
         out.progress("%s has %d node%s.", view.cluster().get().name(), nodes, nodes == 1 ? "" : "s");
+        Optional<String> degraded = view.cluster().get().degraded();
+        if (exitCode(view) != BowlineCommand.OK && degraded.isPresent()) {
+            out.warn(view.cluster().get().name() + " is degraded: " + degraded.get());
+        }
         return exitCode(view);
     }
 
