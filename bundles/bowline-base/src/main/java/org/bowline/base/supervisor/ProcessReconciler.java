@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ProcessReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReconciler.class);
+    private static final int KILLED = 128 + 9; // by SIGKILL, so the output does not contain the cause
     private static final Duration SHORT_INTERVAL = Duration.ofMillis(50);
     private static final String PREPARE = "prepare";
 
@@ -158,9 +159,10 @@ final class ProcessReconciler {
         } else if (process.isStopping() || desired.filter(process::matches).isEmpty()) {
             end(process);
         } else if (!process.process().alive()) {
-            String last =
-                    log.output().explainExit(process.logged(), desired.get().secret(), exitCause);
             int code = process.process().exitCode().orElse(-1);
+            String last = code == KILLED
+                    ? ""
+                    : log.output().explainExit(process.logged(), desired.get().secret(), exitCause);
             failed(
                     (code < 0 ? "exited" : OneShotCommand.describeExit(code)) + (last.isEmpty() ? "" : ": " + last),
                     log.output().file(),

@@ -65,12 +65,12 @@ class BadProcessTest {
 
     @Test
     void restartsAProcessThatWasKilledExternally() throws Exception {
-        Assignment assignment = machine.of(Machine.GATED);
+        Assignment assignment = machine.of(Machine.GATED.replace("start: ", "start: echo unrelated; "));
         long process = machine.allow(assignment);
 
         Machine.kill(process);
 
-        assertThat(machine.failed(assignment).reason()).contains("signal 9");
+        assertThat(machine.failed(assignment).reason()).contains("signal 9").doesNotContain("unrelated");
         machine.awaitOther("pid", process);
     }
 
