@@ -374,7 +374,7 @@ public final class KubernetesDriver implements RoleDriver {
     ActiveNode controlPlane() throws RefusedException {
         ActiveNode self = active();
         if (!self.spec().isControlPlane()) {
-            throw new RefusedException(Refusal.USE_THE_LEADER, "This host is a worker. Use a control-plane node");
+            throw new RefusedException(Refusal.USE_THE_LEADER, "This host is a worker");
         }
         return self;
     }
@@ -390,7 +390,6 @@ public final class KubernetesDriver implements RoleDriver {
         }
         throw cluster().flatMap(cluster -> cluster.node(group.view().self())).isPresent()
                 ? new RefusedException(Refusal.STARTING, "Kubernetes is not running on this node yet")
-                : new RefusedException(
-                        Refusal.USE_THE_LEADER, "This host is not in the cluster. Use a control-plane node");
+                : new RefusedException(Refusal.USE_THE_LEADER, "This host is not in the cluster");
     }
 }
