@@ -76,7 +76,7 @@ interface OperationProps {
 /** A long-running operation and its steps, as seen from this host. */
 export function OperationEntry({ operation, refresh }: OperationProps) {
   const state = useStore();
-  const [open, setOpen] = useState(false);
+  const [open, setOpen] = useState(operation.status === 'in-progress');
   const { kind, title, status, since, reason, steps } = operation;
   return (
     <li class="operation">

@@ -4,6 +4,7 @@ import { get, poll, problem, url } from '../../http';
 import { useStore } from '../../store';
 
 const PAGE_SIZE = 50;
+const FOLLOW_MS = 3000;
 
 /** The audit log filter. An empty field matches everything. */
 export interface Filter {
@@ -84,6 +85,12 @@ export function useLog(filter: Filter): [Log, () => Promise<void>, () => Promise
   };
   useEffect(() => void load(null), [filter.host, filter.action, filter.actor, filter.outcome]);
   useEffect(() => void operations(), [link, updates, cluster]);
+  // The event stream does not announce the steps of every kind of operation.
+  useEffect(() => {
+    if (!log.operations.some(({ status }) => status === 'in-progress')) return;
+    const timer = setInterval(() => void operations(), FOLLOW_MS);
+    return () => clearInterval(timer);
+  }, [log.operations]);
   return [log, all, () => load(log.before)];
 }
 
