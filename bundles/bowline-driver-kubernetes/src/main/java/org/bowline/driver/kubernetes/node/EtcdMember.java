@@ -1,6 +1,8 @@
 package org.bowline.driver.kubernetes.node;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +50,7 @@ final class EtcdMember {
     static final String ENVIRONMENT = "etcd.env";
 
     private static final Logger LOG = LoggerFactory.getLogger(EtcdMember.class);
+    private static final String LOG_DIRECTORY = "member/wal";
     private static final Duration JOIN_RETRY = Duration.ofSeconds(10);
 
     /**
@@ -97,23 +100,32 @@ final class EtcdMember {
     }
 
     private boolean hasData() {
-        return Files.isDirectory(data.resolve("member/wal"));
+        return Files.isDirectory(data.resolve(LOG_DIRECTORY)) || hasDatabase();
+    }
+
+    /** etcd creates its database before its log, so a database alone counts only if the member has responded. */
+    private boolean hasDatabase() {
+        return !state.joining() && state.id() != null && Files.exists(data.resolve(DATABASE));
     }
 
     /**
-     * Returns whether the member can be a seed. One that is joining has a log and a database, but both may be empty.
+     * Returns whether the member can be a seed. One that is joining has a log and a database, but both may be empty. So
+     * is the database that etcd creates after its files were deleted.
      */
-    boolean hasCompleteData() {
-        return hasData() && !state.joining();
+    boolean hasCompleteData() throws IOException {
+        return hasData() && !state.joining() && (!hasLostItsLog() || databaseHasObjects());
     }
 
-    /** Returns whether a member that has joined has its database, but no file of its write-ahead log. */
-    boolean hasLostItsLog() throws IOException {
-        if (state.joining() || Files.notExists(data.resolve(DATABASE))) {
-            return false;
+    private boolean databaseHasObjects() throws IOException {
+        try (InputStream in = Files.newInputStream(data.resolve(DATABASE))) {
+            return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1).contains("/registry/");
         }
-        return !hasData()
-                || FileTree.children(data.resolve("member/wal")).stream()
+    }
+
+    /** Returns whether a member that has worked has a database, but no file of its write-ahead log. */
+    boolean hasLostItsLog() throws IOException {
+        return hasDatabase()
+                && FileTree.children(data.resolve(LOG_DIRECTORY)).stream()
                         .noneMatch(file -> file.toString().endsWith(".wal"));
     }
 
@@ -191,7 +203,8 @@ final class EtcdMember {
 
     /** Returns the member's database, which an interrupted recovery may have set aside. The file may not exist. */
     private Path database(Recovery recovery) {
-        return (hasData() ? data : aside(recovery)).resolve(DATABASE);
+        boolean setAside = !hasData() && Files.exists(aside(recovery));
+        return (setAside ? aside(recovery) : data).resolve(DATABASE);
     }
 
     private Path aside(Recovery recovery) {
@@ -309,11 +322,7 @@ final class EtcdMember {
             write(self, "new");
         } else if (!daemon.supervisor().isRunning() && joins.isDue()) {
             daemon.stop(); // it must not start with an outdated member list while it is being admitted
-            if (hasLostItsLog()) {
-                rejoin(spec, EtcdRebuild.DIRECTORY);
-            } else {
-                startJoining(requestAdmission(spec, state.epoch()));
-            }
+            startJoining(requestAdmission(spec, state.epoch()));
         }
     }
 

@@ -165,11 +165,7 @@ public final class LocalControlPlane {
     private Optional<String> prepareMember(NodeSpec spec) throws IOException {
         rejoinIfRemoved(spec);
         Optional<String> damage = rebuildIfDamaged(spec);
-        boolean lostLog = member.hasLostItsLog();
         member.configure(spec, daemons.get("etcd"));
-        if (lostLog && member.isJoining()) {
-            recordRebuild(LOST_LOG);
-        }
         return damage;
     }
 
@@ -205,8 +201,7 @@ public final class LocalControlPlane {
             return Optional.empty();
         }
         boolean loggedDamage = etcd.problem().contains(EtcdLog.DAMAGED);
-        // Without its log, etcd only reports that it cannot join. A first node may not have created one yet.
-        if (!loggedDamage && (spec.bootstraps() || !member.hasLostItsLog())) {
+        if (!loggedDamage && !member.hasLostItsLog()) { // without its log, etcd only reports that it cannot join
             return Optional.empty();
         }
         String cause = loggedDamage ? etcd.problem() : LOST_LOG;
@@ -219,16 +214,12 @@ public final class LocalControlPlane {
             stopDaemons();
             member.rejoin(spec, EtcdRebuild.DIRECTORY);
             forgetDamage();
-            recordRebuild(cause);
+            repairs.record(
+                    "etcd",
+                    "Began to rebuild this node's etcd member from the others, and kept its old data in "
+                            + EtcdRebuild.DIRECTORY + "*. " + cause);
         }
         return obstacle.map(reason -> "The data of etcd is damaged. Bowline cannot rebuild it, because " + reason);
-    }
-
-    private void recordRebuild(String cause) {
-        repairs.record(
-                "etcd",
-                "Began to rebuild this node's etcd member from the others, and kept its old data in "
-                        + EtcdRebuild.DIRECTORY + "*. " + cause);
     }
 
     private Optional<String> checkEtcd(NodeSpec spec) throws IOException {
@@ -257,7 +248,7 @@ public final class LocalControlPlane {
     }
 
     /** Returns whether this node's current etcd data can be the source of a recovery. */
-    public boolean hasEtcdData() {
+    public boolean hasEtcdData() throws IOException {
         return member.hasCompleteData() && !databaseDamaged;
     }
 

@@ -42,7 +42,7 @@ class EtcdMemberTest {
             target="${4#--data-dir=}"
             mkdir "$target" "$target/member" "$target/member/wal" "$target/member/snap"
             grep intact "$3" >"$target/member/snap/db"
-            echo "$@" >"$target/member/wal/log"
+            echo "$@" >"$target/member/wal/0.wal"
             """;
 
     private final TestCluster cluster = new TestCluster();
@@ -63,8 +63,8 @@ class EtcdMemberTest {
     EtcdMemberTest(@TempDir Path root) throws IOException {
         paths = new NodePaths(root);
         snapshots = new EtcdSnapshots(paths);
-        log = paths.node().resolve("etcd/member/wal/log");
-        logSetAside = paths.node().resolve("etcd.before-recovery-7/member/wal/log");
+        log = paths.node().resolve("etcd/member/wal/0.wal");
+        logSetAside = paths.node().resolve("etcd.before-recovery-7/member/wal/0.wal");
         createData();
         Files.createDirectories(snapshots.file(""));
         Files.setPosixFilePermissions(
@@ -232,7 +232,7 @@ class EtcdMemberTest {
         recover(REJOIN);
 
         assertThat(logSetAside).hasContent("earlier");
-        assertThat(paths.node().resolve("etcd.before-recovery-7.2/member/wal/log"))
+        assertThat(paths.node().resolve("etcd.before-recovery-7.2/member/wal/0.wal"))
                 .hasContent("original");
     }
 
@@ -306,17 +306,19 @@ class EtcdMemberTest {
     }
 
     @Test
-    void aMemberThatHasLostItsLogKeepsItsDatabaseWhenItJoinsAgain() throws IOException {
-        Path segment = Files.createFile(log.resolveSibling("0000000000000000-0000000000000000.wal"));
+    void aMemberThatHasLostItsLogCanBeASeedUnlessItsDatabaseIsNew() throws IOException {
+        member().recordId("1");
         assertThat(member().hasLostItsLog()).isFalse();
-        Files.delete(segment);
+        Files.delete(log);
         assertThat(member().hasLostItsLog()).isTrue();
+        assertThat(member().hasCompleteData()).isFalse();
 
+        Files.writeString(paths.etcd().resolve(EtcdMember.DATABASE), "/registry/namespaces/default");
         FileTree.delete(log.getParent());
         member().configure(spec, daemon);
 
-        assertThat(paths.node().resolve("etcd.before-rebuild/member/snap/db")).hasContent("intact");
-        assertThat(member().hasLostItsLog()).isFalse();
+        assertThat(member().hasCompleteData()).isTrue();
+        assertThat(others.requests).isEmpty();
     }
 
     private static boolean isRemoved(EtcdMember member, NodeSpec spec, boolean failed) {
