@@ -142,8 +142,11 @@ final class FlagRollout {
         boolean componentFails =
                 hasFailedFor(CRASHING) && !nodes.of(spec.self()).problem().isEmpty();
         if (componentFails && desired.addsNothingTo(state.applied())) {
-            save(new State(desired, null, "")); // the removed flags may be what prevents a quorum
-            return;
+            ComponentFlags fewer = checkQuota(desired).isEmpty() ? desired : desired.withEtcdQuotaOf(state.applied());
+            if (!fewer.equals(state.applied())) {
+                save(new State(fewer, null, "")); // the removed flags may be what prevents a quorum
+                return;
+            }
         }
         // An alarm that Bowline has just cleared is about to return.
         boolean etcdIsFull = lastAlarm != null && nanos.getAsLong() - lastAlarm < TIMEOUT.toNanos();
@@ -163,12 +166,17 @@ final class FlagRollout {
     }
 
     private Optional<String> findRejection(ComponentFlags flags, Parser parser) throws IOException {
+        Optional<String> ofQuota = checkQuota(flags);
+        return ofQuota.isPresent() ? ofQuota : parser.problem(flags);
+    }
+
+    private Optional<String> checkQuota(ComponentFlags flags) throws IOException {
         long size = Files.exists(database) ? Files.size(database) : 0;
         if (flags.etcdQuota() < state.applied().etcdQuota() && flags.etcdQuota() <= size) {
             return Optional.of("etcd's database has %s, so it would be full with the new quota"
                     .formatted(CommandOutput.size(size)));
         }
-        return parser.problem(flags);
+        return Optional.empty();
     }
 
     private boolean hasFailedFor(Duration time) {

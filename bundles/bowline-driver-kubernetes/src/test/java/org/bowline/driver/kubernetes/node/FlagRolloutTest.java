@@ -6,6 +6,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -290,5 +291,23 @@ class FlagRolloutTest {
         assertThat(rollouts.get(SECOND).current().of("etcd")).isEmpty();
         assertThat(rollouts.get(THIRD).current().byComponent())
                 .containsOnly(Map.entry("etcd", List.of("--quota-backend-bytes=4000000000")));
+    }
+
+    @Test
+    void aBrokenNodeKeepsAQuotaThatItsDatabaseNeeds() throws IOException {
+        desire("etcd-flags", "--log-level=warn --quota-backend-bytes=4000000000");
+        allWorkAfter(Duration.ZERO);
+        allWorkAfter(FlagRollout.STABLE);
+        try (RandomAccessFile sparse = new RandomAccessFile(database(FIRST).toFile(), "rw")) {
+            sparse.setLength(3_000_000_000L);
+        }
+        cluster.report(FIRST, EtcdState.UNKNOWN, "kubelet");
+        round(FIRST, Optional.of("broken"), true);
+        now += FlagRollout.CRASHING.toNanos();
+
+        desire("etcd-flags", "");
+        round(FIRST, Optional.of("broken"), true);
+
+        assertThat(rollouts.get(FIRST).current().of("etcd")).hasSize(1);
     }
 }
