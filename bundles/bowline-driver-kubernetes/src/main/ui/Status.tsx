@@ -37,6 +37,7 @@ const ETCD: Record<Node['etcd'], [Tone, string]> = {
   learner: ['busy', 'Learner'],
   'no-quorum': ['bad', 'No quorum'],
   alarm: ['bad', 'Alarm'],
+  damaged: ['bad', 'Damaged'],
   unknown: ['calm', 'Unknown'],
 };
 

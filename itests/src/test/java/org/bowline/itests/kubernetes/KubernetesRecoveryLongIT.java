@@ -222,6 +222,27 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
     @Test
     @Order(9)
+    void theClusterIsRecoveredAfterAllMembersHaveLostTheirLogs() throws IOException {
+        for (Agent server : controlPlane()) {
+            site.on(server, "pkill -STOP -x etcd");
+        }
+        for (Agent server : controlPlane()) {
+            Path log = server.base().resolve("data/kubernetes/node/etcd/member/wal");
+            site.on(server, "rm -r %s && pkill -KILL -x etcd".formatted(log));
+        }
+        eventually(() ->
+                assertThat(rest().get("/kubernetes").findValuesAsText("etcd")).contains("damaged"));
+
+        recoverQuorum();
+
+        awaitWorking();
+        for (Agent server : controlPlane()) {
+            eventually(() -> assertThat(configMaps(server)).contains("original", "after-recovery"));
+        }
+    }
+
+    @Test
+    @Order(10)
     void aSnapshotIsRestored() throws IOException {
         String snapshot =
                 rest().post("/kubernetes/snapshots", Map.of()).path("name").asText();
@@ -244,7 +265,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void aNodeRecoversAgainIfTheSeedIsLostBeforeItAdmitsAnyone() throws IOException {
         site.powerOff(edge(2));
         site.powerOff(edge(3));
@@ -276,7 +297,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void twoNodesThatRecoveredSeparatelyEndUpWithOneEtcd() throws IOException {
         powerOffAll(); // a running host would pass the first takeover on to the second node
         for (Agent seed : List.of(edge(1), edge(2))) {
@@ -295,7 +316,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void oldMembersThatReturnTogetherStartNothingUntilTheyFollow() throws IOException {
         List<Agent> returning = List.of(edge(2), edge(3));
         powerOffAll(); // with a worker on its side, the takeover would need no decision

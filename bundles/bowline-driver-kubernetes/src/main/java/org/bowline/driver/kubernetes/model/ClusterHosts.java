@@ -41,7 +41,7 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
         long alive = liveEtcdMembers();
         List<NodeReports.Report> members = reachableMembers();
         boolean stopped = !members.isEmpty() && members.stream().allMatch(one -> one.etcd() == EtcdState.NO_QUORUM);
-        boolean hasStarted = alive > 0 || stopped || hasExited(members);
+        boolean hasStarted = alive > 0 || stopped || hasExited(members) || isOnlyMemberDamaged();
         return hasStarted && 2 * alive <= spec.controlPlane().size() && !hasQuorum();
     }
 
@@ -53,6 +53,12 @@ public record ClusterHosts(NodeSpec spec, NodeReports.Snapshot reports, GroupVie
         return spec.controlPlane().size() > 1
                 && !members.contains(NodeReports.Report.NONE)
                 && members.stream().anyMatch(one -> one.components().get("etcd") == ComponentState.FAILED);
+    }
+
+    /** Returns whether the cluster has one member, which only a recovery can start again. */
+    public boolean isOnlyMemberDamaged() {
+        return spec.controlPlane().size() == 1
+                && reports.of(spec.controlPlane().get(0)).etcd() == EtcdState.DAMAGED;
     }
 
     private List<NodeReports.Report> reachableMembers() {

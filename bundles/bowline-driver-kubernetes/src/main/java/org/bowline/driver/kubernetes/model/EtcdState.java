@@ -17,6 +17,9 @@ public enum EtcdState {
     /** The member has raised an alarm, such as a full database, and refuses writes. */
     @JsonProperty("alarm")
     ALARM,
+    /** The member keeps exiting because of its data, and cannot be rebuilt from other members. */
+    @JsonProperty("damaged")
+    DAMAGED,
     /** The member does not respond, or its host is unreachable. */
     @JsonProperty("unknown")
     UNKNOWN;

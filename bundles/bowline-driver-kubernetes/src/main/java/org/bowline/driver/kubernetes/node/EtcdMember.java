@@ -354,7 +354,7 @@ final class EtcdMember {
             case LEADER, FOLLOWER, ALARM -> Optional.empty(); // reads still work after an alarm
             case LEARNER -> Optional.of("it is catching up with the other members");
             case NO_QUORUM -> Optional.of("it has no quorum");
-            case UNKNOWN -> Optional.of("it does not respond");
+            case DAMAGED, UNKNOWN -> Optional.of("it does not respond");
         };
     }
 

@@ -138,7 +138,7 @@ public final class LocalControlPlane {
         boolean stored = false;
         try {
             ofMember = prepareMember(spec);
-            etcdState = EtcdState.UNKNOWN;
+            etcdState = ofMember.isPresent() ? EtcdState.DAMAGED : EtcdState.UNKNOWN;
             stored = daemons.get("etcd").run(commands, "", () -> checkEtcd(spec));
         } catch (NotReadyException e) { // the node's pods need not wait for its admission
             roundFailed(spec, recovery);

@@ -192,7 +192,7 @@ public final class StatusRules {
                 problems.add(unreachable(node));
             }
         }
-        if (hosts.quorumLost()) {
+        if (hosts.quorumLost() && !hosts.isOnlyMemberDamaged()) { // that node reports the cause
             problems.add(
                     new Reason(
                             "etcd has no quorum: only %d of its %d members are running and reachable"

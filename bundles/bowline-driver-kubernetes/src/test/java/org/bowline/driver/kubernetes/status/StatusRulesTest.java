@@ -185,6 +185,16 @@ class StatusRulesTest {
     }
 
     @Test
+    void theOnlyMemberNeedsARecoveryIfItsDataIsDamaged() throws IOException {
+        cluster.nodes.removeAll(List.of(SECOND, THIRD));
+
+        cluster.report(FIRST, EtcdState.DAMAGED, "etcd");
+
+        assertThat(status().quorumLost()).isTrue();
+        assertThat(problems().get(0)).contains("etcd has exited");
+    }
+
+    @Test
     void theQuorumIsLostIfTheReachableMembersHaveExited() throws IOException {
         reportAllMembers(ComponentState.FAILED, EtcdState.UNKNOWN);
         cluster.powerOff(THIRD);
