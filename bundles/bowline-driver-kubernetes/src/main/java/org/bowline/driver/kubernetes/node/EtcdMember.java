@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,12 +114,19 @@ final class EtcdMember {
      * is the database that etcd creates after its files were deleted.
      */
     boolean hasCompleteData() throws IOException {
-        return hasData() && !state.joining() && (!hasLostItsLog() || databaseHasObjects());
+        return hasData() && !state.joining() && databaseHasObjects();
     }
 
     private boolean databaseHasObjects() throws IOException {
         try (InputStream in = Files.newInputStream(data.resolve(DATABASE))) {
-            return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1).contains("/registry/");
+            for (byte[] part = in.readNBytes(1 << 20); part.length > 0; part = in.readNBytes(1 << 20)) {
+                if (new String(part, StandardCharsets.ISO_8859_1).contains("/registry/")) { // the prefix of all keys
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException e) {
+            return false;
         }
     }
 
@@ -315,7 +323,8 @@ final class EtcdMember {
             FileTree.delete(attempts);
         }
         String self = spec.self().name() + "=" + spec.etcdPeerUrl(spec.self());
-        EtcdRules.Start start = EtcdRules.start(spec, hasData(), state.epoch());
+        boolean beginsAgain = spec.bootstraps() && hasLostItsLog() && !databaseHasObjects();
+        EtcdRules.Start start = EtcdRules.start(spec, hasData() && !beginsAgain, state.epoch());
         if (start == EtcdRules.Start.CONTINUE) {
             write(self, "existing");
         } else if (start == EtcdRules.Start.BOOTSTRAP) {

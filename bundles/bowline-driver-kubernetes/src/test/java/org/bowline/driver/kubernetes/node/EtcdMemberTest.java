@@ -79,7 +79,7 @@ class EtcdMemberTest {
         Files.writeString(log, "original");
         Path database = paths.node().resolve("etcd/member/snap/db");
         Files.createDirectories(database.getParent());
-        Files.writeString(database, "intact");
+        Files.writeString(database, "/registry/intact");
     }
 
     /** Returns a new instance, as after a restart of the agent. */
@@ -198,7 +198,7 @@ class EtcdMemberTest {
         recover(rival);
 
         assertThat(paths.node().resolve("etcd.before-recovery-" + rival.epoch() + "/member/snap/db"))
-                .hasContent("intact");
+                .hasContent("/registry/intact");
         assertThat(member().isCurrent(rival.epoch())).isTrue();
         assertThat(List.of(own, rival)).noneMatch(member()::needs);
     }
@@ -244,7 +244,7 @@ class EtcdMemberTest {
         assertThat(paths.node().resolve("etcd.restored")).doesNotExist();
         assertThat(member().needs(RESTORE)).isTrue();
 
-        Files.writeString(snapshots.file(SNAPSHOT), "intact");
+        Files.writeString(snapshots.file(SNAPSHOT), "/registry/intact");
         recover(RESTORE);
         recover(RESTORE);
         assertThat(log)
@@ -264,7 +264,7 @@ class EtcdMemberTest {
 
         recover(KEEP);
 
-        assertThat(paths.etcd().resolve(EtcdMember.DATABASE)).hasContent("intact");
+        assertThat(paths.etcd().resolve(EtcdMember.DATABASE)).hasContent("/registry/intact");
 
         Path late = Files.createDirectories(paths.node().resolve("etcd.restored/late"));
         member().configure(spec, daemon);
@@ -309,6 +309,8 @@ class EtcdMemberTest {
     void aMemberThatHasLostItsLogCanBeASeedUnlessItsDatabaseIsNew() throws IOException {
         member().recordId("1");
         assertThat(member().hasLostItsLog()).isFalse();
+        Files.writeString(paths.etcd().resolve(EtcdMember.DATABASE), "empty");
+        assertThat(member().hasCompleteData()).isFalse();
         Files.delete(log);
         assertThat(member().hasLostItsLog()).isTrue();
         assertThat(member().hasCompleteData()).isFalse();
@@ -341,7 +343,7 @@ class EtcdMemberTest {
         assertThat(isRemoved(member, spec, false)).as("while etcd is stopped").isTrue();
         member.rejoin(spec, "etcd.before-rejoin");
         member.configure(spec, daemon);
-        assertThat(paths.node().resolve("etcd.before-rejoin/member/snap/db")).hasContent("intact");
+        assertThat(paths.node().resolve("etcd.before-rejoin/member/snap/db")).hasContent("/registry/intact");
         assertThat(others.requests).containsExactly("MEMBERS 7", "MEMBERS 7", "ADD_MEMBER 7");
         assertThat(config).contains("admitted-members", "STATE=existing");
 
