@@ -31,8 +31,9 @@ final class Daemons {
                 .toList()) {
             String[] words = line.strip().split(" +");
             String name = words[2].substring(words[2].lastIndexOf('/') + 1);
+            boolean daemon = NAMES.contains(name) && !line.contains(" --version"); // that only checks the flags
             for (Agent agent : agents) {
-                if (NAMES.contains(name) && Path.of(words[2]).startsWith(agent.base())) {
+                if (daemon && Path.of(words[2]).startsWith(agent.base())) {
                     found.add(new Daemon(agent.name(), name, Long.parseLong(words[0]), Long.parseLong(words[1])));
                 }
             }
