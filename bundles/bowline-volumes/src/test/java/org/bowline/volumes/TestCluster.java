@@ -36,6 +36,10 @@ public final class TestCluster {
 
     public final List<HostId> nodes = new ArrayList<>(List.of(A, B, C, D));
     public final Set<HostId> lost = new HashSet<>();
+
+    /** The nodes that are lost, although presence does not show that yet. */
+    public final Set<HostId> justLost = new HashSet<>();
+
     public final Set<HostId> rebooting = new HashSet<>();
     public final Set<HostId> agentDown = new HashSet<>();
     public final Set<HostId> leaving = new HashSet<>();
@@ -113,7 +117,7 @@ public final class TestCluster {
                         host,
                         name(host),
                         "",
-                        lost.contains(host),
+                        lost.contains(host) || justLost.contains(host),
                         true,
                         !withoutWorkloads.contains(host),
                         rebooting.contains(host),

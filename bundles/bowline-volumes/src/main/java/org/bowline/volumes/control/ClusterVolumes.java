@@ -95,6 +95,12 @@ public record ClusterVolumes(
                 && nodes.stream().anyMatch(node -> node.host().equals(host));
     }
 
+    /** Returns whether a host cannot be reached. The driver notices a lost node some seconds before presence does. */
+    public boolean isOffline(HostId host) {
+        return !copies.isReachable(host)
+                || nodes.stream().anyMatch(node -> node.host().equals(host) && node.lost());
+    }
+
     /** Returns whether a host is lost, or is no longer in the cluster. */
     public boolean isGone(HostId host) {
         return nodes.stream().noneMatch(node -> node.host().equals(host) && !node.lost());

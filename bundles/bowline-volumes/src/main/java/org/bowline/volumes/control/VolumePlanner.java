@@ -305,7 +305,7 @@ final class VolumePlanner {
 
     /** This is a change, so that the host's return invalidates a confirmation. */
     private void describeReturn(Source volume) {
-        if (current.containsKey(volume.claim()) && !cluster.copies().isReachable(volume.host())) {
+        if (current.containsKey(volume.claim()) && cluster.isOffline(volume.host())) {
             plan.change("", "If " + cluster.name(volume.host()) + " returns, its newer data is offered as a snapshot");
         }
     }

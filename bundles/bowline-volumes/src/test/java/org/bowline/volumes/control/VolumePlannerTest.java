@@ -355,4 +355,15 @@ class VolumePlannerTest {
                 Refusal.PLAN_CHANGED,
                 () -> approval.check(restore("shop", "1m", "").plan()));
     }
+
+    @Test
+    void aPlanDoesNotChangeWhenPresenceConfirmsTheLossOfAHost() throws Exception {
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.justLost.add(A);
+        String shown = restore("shop", "", "").plan().fingerprint();
+
+        cluster.lost.add(A);
+
+        assertThat(restore("shop", "", "").plan().fingerprint()).isEqualTo(shown);
+    }
 }
