@@ -77,9 +77,8 @@ class EtcdMemberTest {
     private void createData() throws IOException {
         Files.createDirectories(log.getParent());
         Files.writeString(log, "original");
-        Path database = paths.node().resolve("etcd/member/snap/db");
-        Files.createDirectories(database.getParent());
-        Files.writeString(database, "/registry/intact");
+        Path snap = Files.createDirectories(paths.etcd().resolve("member/snap"));
+        Files.writeString(snap.resolve("db"), "/registry/intact");
     }
 
     /** Returns a new instance, as after a restart of the agent. */
@@ -314,7 +313,6 @@ class EtcdMemberTest {
         Files.delete(log);
         assertThat(member().hasLostItsLog()).isTrue();
         assertThat(member().hasCompleteData()).isFalse();
-
         Files.writeString(paths.etcd().resolve(EtcdMember.DATABASE), "/registry/namespaces/default");
         FileTree.delete(log.getParent());
         member().configure(spec, daemon);
