@@ -108,7 +108,7 @@ public record ClusterVolumes(
 
     /** Returns the reachable nodes that are staying in the cluster. */
     Stream<Node> available() {
-        return nodes.stream().filter(node -> copies.isReachable(node.host()) && !leaving.contains(node.host()));
+        return nodes.stream().filter(node -> !isOffline(node.host()) && !leaving.contains(node.host()));
     }
 
     /**

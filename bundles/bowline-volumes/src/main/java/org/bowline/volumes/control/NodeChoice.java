@@ -66,7 +66,6 @@ final class NodeChoice {
     List<Candidate> assess(Demand demand, Predicate<Node> allowed) {
         List<Candidate> assessed = new ArrayList<>();
         for (Node node : cluster.available()
-                .filter(one -> !cluster.isOffline(one.host()))
                 .filter(allowed)
                 .sorted(preference(demand.volumes().get(0)))
                 .toList()) {

@@ -85,6 +85,14 @@ class CopyPlacementTest {
     }
 
     @Test
+    void aLostNodeGetsNoNewCopyWhilePresenceStillReportsIt() {
+        Snapshot newest = cluster.add(SCHEDULED, 1, A);
+        cluster.justLost.addAll(List.of(B, C));
+
+        assertThat(place().get(newest)).containsExactlyInAnyOrder(A, D);
+    }
+
+    @Test
     void aRemovedHostKeepsItsCopyUntilANodeHasOne() {
         Snapshot only = cluster.add(SCHEDULED, 16, A);
         Snapshot copied = cluster.add(SCHEDULED, 1, A, B);
