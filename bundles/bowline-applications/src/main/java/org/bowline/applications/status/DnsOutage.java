@@ -1,6 +1,7 @@
 package org.bowline.applications.status;
 
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +48,7 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
             return List.of();
         }
         Set<String> served = objects.pods().in(NAMESPACE).stream()
-                .filter(pod ->
-                        isDns(pod) && isActive(pod) && PodDiagnosis.of(pod).isReady())
+                .filter(pod -> isDns(pod) && isActive(pod) && Readiness.isPodReady(pod))
                 .map(pod -> pod.getSpec().getNodeName())
                 .collect(Collectors.toSet());
         return nodes.stream()

@@ -29,10 +29,6 @@ record PodDiagnosis(String name, PodStatus status) {
                 pod.getMetadata().getName(), Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new));
     }
 
-    boolean isReady() {
-        return condition("Ready", "True").isPresent();
-    }
-
     boolean isComplete() {
         return "Succeeded".equals(status.getPhase());
     }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,7 @@ record PodState(Pod pod, String hostName, boolean lost) {
     }
 
     boolean isReady() {
-        return !lost && !pod.isMarkedForDeletion() && PodDiagnosis.of(pod).isReady();
+        return !lost && !pod.isMarkedForDeletion() && Readiness.isPodReady(pod);
     }
 
     /** Returns why the pod is not ready; empty if it is ready, complete or terminating normally. */

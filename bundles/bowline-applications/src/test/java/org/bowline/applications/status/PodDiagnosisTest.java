@@ -46,7 +46,6 @@ class PodDiagnosisTest {
                   - {type: PodScheduled, status: 'False', message: 'Insufficient cpu. preemption: no victims'}
                 """));
 
-        assertThat(pod.isReady()).isFalse();
         assertThat(pod.cause().reason()).endsWith("cannot be scheduled: Insufficient cpu");
     }
 

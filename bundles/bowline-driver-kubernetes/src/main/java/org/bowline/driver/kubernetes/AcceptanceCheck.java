@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -27,7 +28,6 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.check.CheckResult;
 import org.bowline.driver.kubernetes.check.VolumeProbe;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.CheckReport.State;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
@@ -210,7 +210,7 @@ final class AcceptanceCheck {
         while (self.state()
                 .pods()
                 .get(NAMESPACE, pod)
-                .filter(KubernetesObjects::isReady)
+                .filter(Readiness::isPodReady)
                 .isEmpty()) {
             if (System.nanoTime() - start > POD_TIMEOUT.toNanos()) {
                 throw new IOException("the test pod did not start within " + POD_TIMEOUT.toSeconds() + " s");

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.HttpURLConnection;
@@ -30,7 +31,7 @@ record AdmissionCheck(KubernetesClient api, String namespace) {
     void check(List<Job.Item> items, ClaimUsers users) throws IOException {
         List<String> names = items.stream().map(item -> item.to().claim()).toList();
         List<Pod> pods =
-                users.controlled(names).stream().filter(ClaimUsers::isReady).toList(); // the others are down already
+                users.controlled(names).stream().filter(Readiness::isPodReady).toList(); // the others are down already
 
         List<PersistentVolumeClaim> claims = items.stream()
                 .filter(item -> item.manifest() != null)

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +25,6 @@ record ClaimUsers(List<Pod> pods, List<Workload> workloads) {
                         api.pods().inNamespace(namespace),
                         pod -> !ClaimRefs.mountedBy(pod).isEmpty()),
                 Workload.read(api, namespace));
-    }
-
-    static boolean isReady(Pod pod) {
-        return condition(pod, "Ready", "True").isPresent();
     }
 
     static boolean hasFinished(Pod pod) {
@@ -84,7 +81,7 @@ record ClaimUsers(List<Pod> pods, List<Workload> workloads) {
     List<String> notReady(Collection<String> claims) {
         List<String> problems = new ArrayList<>();
         for (Pod pod : active(claims)) {
-            if (!isReady(pod)) {
+            if (!Readiness.isPodReady(pod)) {
                 problems.add("the pod " + pod.getMetadata().getName() + " " + describe(pod));
             }
         }

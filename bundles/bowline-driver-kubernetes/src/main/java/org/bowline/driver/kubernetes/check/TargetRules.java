@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,7 +106,7 @@ public final class TargetRules {
             ClusterState state, String namespace, Map<String, String> selector, List<Peer> lost) {
         return state.pods().in(namespace).stream()
                 .filter(pod -> KubernetesObjects.hasLabels(pod, selector))
-                .filter(pod -> KubernetesObjects.isReady(pod) && !pod.isMarkedForDeletion())
+                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
                 .filter(pod -> Subnet.isAddress(
                         Objects.requireNonNullElse(pod.getStatus().getPodIP(), "")))
                 .filter(pod -> lost.stream()

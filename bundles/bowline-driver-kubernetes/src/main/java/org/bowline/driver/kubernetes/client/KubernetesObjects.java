@@ -3,7 +3,6 @@ package org.bowline.driver.kubernetes.client;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeCondition;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -31,13 +30,6 @@ public final class KubernetesObjects {
     /** Returns whether an object has all of the given labels. */
     public static boolean hasLabels(HasMetadata object, Map<String, String> labels) {
         return object.getMetadata().getLabels().entrySet().containsAll(labels.entrySet());
-    }
-
-    /** Returns whether a pod's Ready condition is true. */
-    public static boolean isReady(Pod pod) {
-        return Stream.ofNullable(pod.getStatus())
-                .flatMap(status -> status.getConditions().stream())
-                .anyMatch(condition -> "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
     }
 
     /** Returns the current time in the format of a condition's timestamps. */

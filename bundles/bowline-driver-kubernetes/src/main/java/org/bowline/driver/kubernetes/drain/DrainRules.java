@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +112,7 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
         Optional<Workload> replicated = workloads.stream()
                 .filter(workload -> workload.owns(pod) && workload.replicas() > 1)
                 .findFirst();
-        if (replicated.isEmpty() || !KubernetesObjects.isReady(pod)) {
+        if (replicated.isEmpty() || !Readiness.isPodReady(pod)) {
             return false;
         }
         Stream<Pod> elsewhere = podsOf(replicated.get())
@@ -185,7 +186,7 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
     }
 
     private boolean serves(Pod pod) {
-        return KubernetesObjects.isReady(pod)
+        return Readiness.isPodReady(pod)
                 && !pod.isMarkedForDeletion()
                 && nodes.stream()
                         .anyMatch(node -> node.name().equals(pod.getSpec().getNodeName()) && !node.lost());

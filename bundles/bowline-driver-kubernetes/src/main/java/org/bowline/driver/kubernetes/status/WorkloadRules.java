@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +64,7 @@ public final class WorkloadRules {
         }
         long ready = state.pods().in(workload.getMetadata().getNamespace()).stream()
                 .filter(pod -> KubernetesObjects.hasLabels(pod, selector.getMatchLabels()))
-                .filter(pod -> KubernetesObjects.isReady(pod)
+                .filter(pod -> Readiness.isPodReady(pod)
                         && !lost.contains(pod.getSpec().getNodeName()))
                 .count();
         return (int) Math.min(count, ready);
