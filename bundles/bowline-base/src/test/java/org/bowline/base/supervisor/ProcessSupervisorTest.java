@@ -95,6 +95,22 @@ class ProcessSupervisorTest {
     }
 
     @Test
+    void theOutputOfAKilledProcessIsNotReportedAsTheCause() throws Exception {
+        SupervisionPolicy slowRestart = new SupervisionPolicy(SHORT, MINUTE, MINUTE, MINUTE, 1 << 20);
+        ProcessSupervisor supervisor = new ProcessSupervisor(folder, slowRestart, lines -> Optional.of("unrelated"));
+        supervisors.add(supervisor);
+        supervisor.run(spec(false));
+        until(() -> supervisor.logs(10, "", "").lines().equals(List.of("up")));
+
+        kill(mainPid());
+
+        until(() -> supervisor.problem().isPresent());
+        assertThat(supervisor.problem().orElseThrow().detail())
+                .contains("signal 9")
+                .doesNotContain("unrelated");
+    }
+
+    @Test
     void aDeadProcessIsRestartedNextToChildrenThatStay() throws Exception {
         ProcessSupervisor first = start(true);
         kill(mainPid());
