@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -123,9 +124,9 @@ public final class RollingReboots extends OperationLog<RebootJob> implements Rou
                 voters.ready().contains(voters.self()) && running(SUBJECT).isEmpty();
         abandoned = new ArrayList<>();
         for (NodeDrainer drainer : idle ? hosts.drainers : List.<NodeDrainer>of()) {
-            abandoned.addAll(drainer.drainedNodes());
-            for (HostId node :
-                    drainer.drainedNodes().stream().filter(before::contains).toList()) {
+            Collection<HostId> drained = drainer.drainedNodes();
+            abandoned.addAll(drained);
+            for (HostId node : drained.stream().filter(before::contains).toList()) {
                 try {
                     drainer.uncordon(node);
                     LOG.info("Uncordoned {}, because its reboot is no longer running", voters.name(node));

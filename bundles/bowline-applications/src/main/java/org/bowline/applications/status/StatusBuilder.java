@@ -60,7 +60,7 @@ record StatusBuilder(
         Stream<Cause> ofWorkloads = assessments.stream().flatMap(one -> one.causes().stream());
         Stream<Cause> ofServices = services.stream().flatMap(one -> one.problem().stream());
         Optional<Cause> ofDns = new DnsOutage(cluster.objects(), cluster.nodes()).cause(pods);
-        Stream<Cause> ofNetwork = ofDns.isPresent() ? ofDns.stream() : networkProblems(pods);
+        Stream<Cause> ofNetwork = ofDns.isPresent() ? ofDns.stream() : networkProblems(pods, services);
         Stream<Cause> ofCluster = Stream.concat(ofWorkloads, Stream.concat(ofServices, ofNetwork));
         List<Reason> problems =
                 problems(Stream.concat(ofData.stream(), ofCluster).toList());
@@ -91,11 +91,11 @@ record StatusBuilder(
     }
 
     /** Returns the failed network checks that affect the application's pods or its published Services. */
-    private Stream<Cause> networkProblems(List<PodState> pods) {
+    private Stream<Cause> networkProblems(List<PodState> pods, List<PublishedService> services) {
         Set<String> ownServices = current.rendered().ofKind("Service").stream()
                 .map(service -> service.namespace() + "/" + service.name())
                 .collect(Collectors.toSet());
-        boolean published = services().stream()
+        boolean published = services.stream()
                 .anyMatch(service -> !service.links(cluster.nodes()).isEmpty());
         List<Cause> causes = new ArrayList<>();
         for (Node node : cluster.nodes()) {

@@ -9,7 +9,6 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
-import org.bowline.api.pairing.Pairing;
 import org.bowline.api.plan.Plan;
 import org.bowline.power.RollingReboots;
 import org.bowline.spi.rest.Role;
@@ -37,7 +36,7 @@ public final class SiteRebootCommand extends OperationCommand {
         if (all != names.isEmpty()) {
             throw new UsageException("Either name the hosts to reboot, or use --all.");
         }
-        LinkedHosts linked = new LinkedHosts(service(Pairing.class).hosts());
+        LinkedHosts linked = hosts();
         List<HostId> hosts = new ArrayList<>();
         for (String name : names) {
             hosts.add(linked.resolve(name).id());

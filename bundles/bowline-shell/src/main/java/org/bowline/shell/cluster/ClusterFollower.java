@@ -54,10 +54,11 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
         int nodes = view.cluster().get().nodes().size();
         out.progress("%s has %d node%s.", view.cluster().get().name(), nodes, nodes == 1 ? "" : "s");
         Optional<String> degraded = view.cluster().get().degraded();
-        if (exitCode(view) != BowlineCommand.OK && degraded.isPresent()) {
+        int exitCode = exitCode(view);
+        if (exitCode != BowlineCommand.OK && degraded.isPresent()) {
             out.warn(view.cluster().get().name() + " is degraded: " + degraded.get());
         }
-        return exitCode(view);
+        return exitCode;
     }
 
     /** Reports that the cluster was deleted, without waiting for unreachable hosts. */

@@ -126,8 +126,9 @@ public final class NodeReports {
 
         /** Returns whether a node still reports on other flags than the given ones. */
         public boolean reportsOtherFlags(Peer node, ComponentFlags desired) {
-            return read(node, FLAGS, FlagReport.class).isPresent()
-                    && flagsOf(node, desired).isEmpty();
+            return read(node, FLAGS, FlagReport.class)
+                    .filter(report -> report.fingerprint() != desired.fingerprint())
+                    .isPresent();
         }
 
         public CheckReport checksOf(Peer node) {
