@@ -66,7 +66,7 @@ final class EtcdRebuild {
         if (2 * others <= members) {
             return Optional.of(
                     members > 2
-                            ? "the other members have no quorum. Bring them back, or run kubernetes:recover"
+                            ? "the other members have no quorum. Bring them back, or run kubernetes:recover on one of them"
                             : "it has no quorum. Run kubernetes:recover, if necessary with --snapshot");
         }
         long copies = FileTree.children(paths.node()).stream()
