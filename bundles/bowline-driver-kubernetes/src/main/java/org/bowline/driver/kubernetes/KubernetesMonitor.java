@@ -14,7 +14,7 @@ import org.bowline.api.cluster.LogPage;
 import org.bowline.api.group.Group;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.model.CheckReport;
-import org.bowline.driver.kubernetes.node.Daemons;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.StatusRules;
 import org.bowline.spi.metrics.MetricSource;
@@ -117,7 +117,7 @@ public final class KubernetesMonitor implements SiteCheck, MetricSource, Support
     }
 
     private void addLogs(Cluster.Node node, Sink files, long deadline) throws IOException {
-        for (String component : Daemons.namesFor(node.role())) {
+        for (String component : Components.of(node.role())) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException("the other nodes took more than " + LOGS_TIMEOUT.toSeconds() + " s");
             }

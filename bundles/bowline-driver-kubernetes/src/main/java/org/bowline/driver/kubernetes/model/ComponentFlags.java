@@ -21,14 +21,6 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
 
     private static final String QUOTA = "--quota-backend-bytes=";
     private static final long DEFAULT_QUOTA = 2L << 30; // bytes; that of etcd
-    private static final List<String> COMPONENTS = List.of(
-            "etcd",
-            "kube-apiserver",
-            "kube-controller-manager",
-            "kube-scheduler",
-            "containerd",
-            "kubelet",
-            "kube-proxy");
     private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)(=.*)?");
 
     /** These hide, move or endanger data, or replace Bowline's flags, while the node can still appear healthy. */
@@ -42,7 +34,7 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
 
     /** Returns one parameter for each component. */
     static List<ClusterParameter> form() {
-        return COMPONENTS.stream()
+        return Components.ALL.stream()
                 .map(component -> new ClusterParameter(
                         parameter(component),
                         "Additional flags of " + component,
@@ -61,7 +53,7 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
     /** @throws RefusedException {@code parameter-invalid}, naming the parameter and the flag */
     static ComponentFlags parse(Map<String, String> parameters) throws RefusedException {
         Map<String, List<String>> flags = new HashMap<>();
-        for (String component : COMPONENTS) {
+        for (String component : Components.ALL) {
             String text = parameters.getOrDefault(parameter(component), "").strip();
             if (!text.isEmpty()) {
                 List<String> words = List.of(text.split("\\s+"));
@@ -124,7 +116,8 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
 
     /** Returns whether these flags differ from the earlier ones only by omissions. */
     public boolean addsNothingTo(ComponentFlags earlier) {
-        return COMPONENTS.stream().allMatch(component -> earlier.of(component).containsAll(of(component)));
+        return Components.ALL.stream()
+                .allMatch(component -> earlier.of(component).containsAll(of(component)));
     }
 
     /** Returns a hash that is the same on every host, and small enough for presence. */

@@ -11,6 +11,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesMinor;
 import org.bowline.base.process.SystemProgram;
 import org.bowline.driver.kubernetes.model.ComponentFlags;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.Templates;
 
 /**
@@ -44,7 +45,7 @@ record CommandLines(Bundles.Programs programs, Map<String, Object> values, Compo
      * instead of starting, because the line includes {@code --version}. Blocks for about 50 ms for each program.
      */
     Optional<String> findRejection(NodeRole role) throws IOException {
-        for (String daemon : Daemons.namesFor(role)) {
+        for (String daemon : Components.of(role)) {
             List<String> words = new ArrayList<>(of(daemon));
             words.add(1, "--version"); // at the end, it could become the value of another flag
             Matcher rejection = REJECTION.matcher(SystemProgram.query(daemon, words, code -> true));

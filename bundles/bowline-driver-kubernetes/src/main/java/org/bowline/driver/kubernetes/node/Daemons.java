@@ -7,33 +7,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.NodePaths;
 
 /** The daemons of a node, by name. Confined to the reconcile thread, except for {@link #get}. */
 public final class Daemons {
-    static final List<String> CONTROL_PLANE =
-            List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
-    private static final List<String> WORKER = List.of("containerd", "kubelet", "kube-proxy");
-
-    /** In dependency order, so the first one with a problem is the root cause. */
-    static final List<String> ALL =
-            Stream.concat(CONTROL_PLANE.stream(), WORKER.stream()).toList();
-
     private final Map<String, Daemon> byName = new LinkedHashMap<>();
 
     /** Adopts the daemons that a previous agent left running. */
     Daemons(NodePaths paths, Repairs repairs) throws IOException {
-        for (String name : ALL) {
+        for (String name : Components.ALL) {
             byName.put(name, new Daemon(paths, name, repairs));
         }
-    }
-
-    /** Returns the names of the daemons that a role runs, in dependency order. */
-    public static List<String> namesFor(NodeRole role) {
-        return role == NodeRole.WORKER ? WORKER : ALL;
     }
 
     Daemon get(String name) {
@@ -56,7 +43,7 @@ public final class Daemons {
 
     Map<String, ComponentState> states(NodeRole role) {
         Map<String, ComponentState> states = new TreeMap<>();
-        namesFor(role).forEach(name -> states.put(name, get(name).state()));
+        Components.of(role).forEach(name -> states.put(name, get(name).state()));
         return states;
     }
 

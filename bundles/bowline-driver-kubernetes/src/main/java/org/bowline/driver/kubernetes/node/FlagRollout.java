@@ -12,6 +12,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.model.ComponentFlags;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.FlagReport.Stage;
@@ -230,7 +231,7 @@ final class FlagRollout {
         }
         if (trial != null) {
             ComponentFlags flags = trial.flags();
-            boolean affectedRun = Daemons.namesFor(spec.self().role()).stream()
+            boolean affectedRun = Components.of(spec.self().role()).stream()
                     .filter(component ->
                             !flags.of(component).equals(state.applied().of(component)))
                     .allMatch(upToDate);

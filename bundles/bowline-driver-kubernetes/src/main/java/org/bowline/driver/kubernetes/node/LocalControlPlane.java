@@ -12,6 +12,7 @@ import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
@@ -180,7 +181,7 @@ public final class LocalControlPlane {
 
     private void stopDaemons() throws IOException {
         connection.close();
-        daemons.stop(Daemons.CONTROL_PLANE);
+        daemons.stop(Components.CONTROL_PLANE);
     }
 
     private void rejoinIfRemoved(NodeSpec spec) throws IOException {

@@ -16,6 +16,7 @@ import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
@@ -187,7 +188,7 @@ public final class LocalNode {
         }
         registerAgainIfDeleted(spec);
         return (spec.isControlPlane() ? noLocalApi : noApi)
-                .or(() -> daemons.firstProblem(Daemons.ALL))
+                .or(() -> daemons.firstProblem(Components.ALL))
                 .or(readiness::problem);
     }
 
@@ -281,7 +282,7 @@ public final class LocalNode {
             if (bootTime.jump() < 0) {
                 stopContainers();
             }
-            daemons.stop(Daemons.ALL.subList(1, Daemons.ALL.size()));
+            daemons.stop(Components.ALL.subList(1, Components.ALL.size()));
         }
         bootTime.record();
     }
@@ -317,7 +318,7 @@ public final class LocalNode {
         connection.close();
         network.releaseVirtualIp();
         stopContainers();
-        daemons.stop(Daemons.ALL);
+        daemons.stop(Components.ALL);
         if (erase) {
             runtime.erase();
             network.remove();
@@ -350,9 +351,9 @@ public final class LocalNode {
 
     /** Returns a page of a daemon's log; see {@link org.bowline.api.cluster.RoleDriver#logs}. */
     public LogPage logs(String name, int lines, String after) throws IOException {
-        if (!Daemons.ALL.contains(name)) {
+        if (!Components.ALL.contains(name)) {
             throw new RefusedException(
-                    Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", Daemons.ALL));
+                    Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", Components.ALL));
         }
         return daemons.get(name).supervisor().logs(lines, after, "");
     }

@@ -21,11 +21,11 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.ComponentState;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
-import org.bowline.driver.kubernetes.node.Daemons;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.monitoring.SiteCheck;
@@ -234,7 +234,7 @@ public final class StatusRules {
                             "etcd on " + hostName + " has raised an alarm and refuses changes",
                             "Bowline compacts a full database within minutes, and reports the outcome in Activity on the node of etcd's leader. If the alarm returns, delete objects, or set a larger --quota-backend-bytes in the parameter etcd-flags."));
         }
-        Optional<String> broken = Daemons.namesFor(node.role()).stream()
+        Optional<String> broken = Components.of(node.role()).stream()
                 .filter(daemon -> !report.runs(daemon))
                 .findFirst();
         if (broken.isPresent() || !report.problem().isEmpty()) {
@@ -303,7 +303,7 @@ public final class StatusRules {
 
     private KubernetesStatus.Node describe(Peer node) {
         NodeReports.Report report = reports.of(node);
-        List<KubernetesStatus.Component> components = Daemons.namesFor(node.role()).stream()
+        List<KubernetesStatus.Component> components = Components.of(node.role()).stream()
                 .map(name -> new KubernetesStatus.Component(
                         name, report.components().getOrDefault(name, ComponentState.UNKNOWN)))
                 .toList();

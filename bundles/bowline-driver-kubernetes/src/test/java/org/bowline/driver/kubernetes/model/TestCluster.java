@@ -29,7 +29,6 @@ import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
-import org.bowline.driver.kubernetes.node.Daemons;
 import org.bowline.driver.kubernetes.node.Recovery;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.testkit.MemoryGroup;
@@ -74,7 +73,7 @@ public final class TestCluster {
     /** Reports that all daemons of a node are running, except for the given ones. */
     public void report(Peer node, EtcdState etcd, String... failed) {
         Map<String, ComponentState> states = new HashMap<>();
-        Daemons.namesFor(node.role()).forEach(name -> states.put(name, ComponentState.RUNNING));
+        Components.of(node.role()).forEach(name -> states.put(name, ComponentState.RUNNING));
         List.of(failed).forEach(name -> states.put(name, ComponentState.FAILED));
         String problem = failed.length == 0 ? "" : failed[0] + " has exited";
         reports(node).publish(new NodeReports.Report(states, etcd, failed.length == 0, problem));

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.driver.kubernetes.model.ComponentFlags;
+import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class CommandLinesApiIT {
     private final Bundles.Programs programs;
 
     CommandLinesApiIT(@TempDir Path directory) throws IOException {
-        for (String name : Daemons.ALL) {
+        for (String name : Components.ALL) {
             boolean available =
                     List.of("etcd", "kube-apiserver", "kube-controller-manager").contains(name);
             Files.createSymbolicLink(
