@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 import org.bowline.api.operation.Operation;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
-import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.itests.release.Releases;
 import org.bowline.itests.release.Rollouts;
@@ -102,7 +101,7 @@ final class GuestbookTarget implements SafetyTarget {
                         .rest()
                         .change("/config/bowline.host", "*", Map.of("values", Map.of("name", "gate-" + ++serial))));
             case TAKEOVER -> continueAlone(choices, "/leader/takeover", Map.of());
-            case QUORUM_RECOVERY -> continueAlone(choices, "/kubernetes/recover", Map.of("confirm", "edge"));
+            case QUORUM_RECOVERY -> continueAlone(choices, SiteOperator.RECOVER, Map.of("confirm", "edge"));
             case ETCD_RESTORE -> restoreEtcd(choices);
             case HOT_UPDATE -> update();
             case DELETE_CLUSTER -> {
@@ -204,16 +203,10 @@ final class GuestbookTarget implements SafetyTarget {
     }
 
     private void restoreEtcd(Choices choices) throws IOException {
-        Agent leader = operator.leader();
-        List<String> names = leader.rest().get("/kubernetes/snapshots").findValuesAsText("name");
+        List<String> names = operator.rest().get("/kubernetes/snapshots").findValuesAsText("name");
         String snapshot = choices.pickEarlier(
                 etcdSnapshots.stream().filter(names::contains).toList());
-        String path = "/kubernetes/recover";
-        JsonNode plan = SiteOperator.accepted(
-                leader.rest().send("POST", path + "?dryRun=true", Rest.json(Map.of("snapshot", snapshot))));
-        String phrase = plan.required("phrase").asText(); // longer if this step interrupts an upgrade
-        operator.confirm("POST", path, Map.of("snapshot", snapshot, "confirm", phrase));
-        operator.prefer(leader);
+        operator.restoreEtcd(snapshot);
     }
 
     private void update() throws IOException {

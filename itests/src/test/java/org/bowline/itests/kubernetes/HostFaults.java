@@ -101,10 +101,10 @@ final class HostFaults {
                 .formatted(host.base());
     }
 
-    /** Only one of three members, because a majority could be repaired only by a restore that loses changes. */
+    /** Only one member, and not on a site that is being restored, because that may have no snapshot of etcd yet. */
     void corruptEtcd(Agent host) throws IOException {
         if (etcdCorrupted || hosts.size() < SiteOperator.NODES) {
-            throw new IOException("etcd would have no intact majority");
+            throw new IOException("No intact copy of etcd might be left");
         }
         etcdCorrupted = true;
         site.on(host, "pkill -STOP -x etcd && " + corruptEtcdCommand(host) + " && pkill -KILL -x etcd");

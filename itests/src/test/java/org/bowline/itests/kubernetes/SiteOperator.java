@@ -26,6 +26,8 @@ import org.bowline.testkit.safety.SafetyTarget;
 final class SiteOperator {
     static final int NODES = SafetyTarget.HOSTS;
     static final String APPLICATION = "/applications/guestbook";
+    static final String RECOVER = "/kubernetes/recover";
+    private static final String DAMAGED = ".*damaged.*kubernetes:recover.*";
 
     private final KubernetesSite site;
     private final HostFaults hosts;
@@ -188,6 +190,7 @@ final class SiteOperator {
                             "parameters",
                             parameters));
         }
+        recoverIfAsked(cluster);
         List<String> states = cluster.path("nodes")
                 .valueStream()
                 .map(node ->
@@ -205,6 +208,42 @@ final class SiteOperator {
                                 .count()
                         == NODES,
                 states);
+    }
+
+    /** Bowline must rebuild one of three members without help, so this applies only to a smaller etcd. */
+    private void recoverIfAsked(JsonNode cluster) throws IOException {
+        List<JsonNode> members = cluster.path("nodes")
+                .valueStream()
+                .filter(node -> !node.path("state").asText().matches("waiting|joining"))
+                .toList();
+        boolean damaged =
+                members.stream().anyMatch(node -> node.path("reason").asText().matches(DAMAGED));
+        if (!damaged || members.size() == NODES) {
+            return;
+        }
+        for (Agent host : hosts.all()) {
+            if (allows(host, RECOVER)) {
+                prefer(host);
+                await(confirm("POST", RECOVER, Map.of("confirm", "edge")).path("id"));
+                return;
+            }
+        }
+        if (members.size() == 1) {
+            String snapshot =
+                    rest().get("/kubernetes/snapshots").at("/items/0/name").asText();
+            await(restoreEtcd(snapshot).path("id"));
+        }
+    }
+
+    /** Starts to restore one of the leader's snapshots of etcd, and returns the operation. */
+    JsonNode restoreEtcd(String snapshot) throws IOException {
+        Agent leader = leader();
+        JsonNode plan =
+                accepted(leader.rest().send("POST", RECOVER + "?dryRun=true", Rest.json(Map.of("snapshot", snapshot))));
+        String phrase = plan.required("phrase").asText(); // longer if the restore interrupts an upgrade
+        JsonNode operation = confirm("POST", RECOVER, Map.of("snapshot", snapshot, "confirm", phrase));
+        prefer(leader);
+        return operation;
     }
 
     private static void require(boolean condition, Object status) throws IOException {
