@@ -89,7 +89,7 @@ class LinearizabilityTest {
     /** Changes the number of voters and waits for the change to take effect. */
     private void requestVoters(int voters) {
         List<GroupHost> desired = hosts.subList(0, voters);
-        hosts.get(0).requestVoters(desired.toArray(GroupHost[]::new));
+        hosts.get(0).letVote(desired.toArray(GroupHost[]::new));
         Set<HostId> ids = Set.copyOf(desired.stream().map(GroupHost::id).toList());
         await().until(() ->
                 desired.stream().allMatch(host -> host.view().voters().equals(ids)));

@@ -152,7 +152,7 @@ class TakeOverTest {
     }
 
     private void makeAllVoters() throws IOException {
-        a.requestVoters(a, b, c);
+        a.letVote(a, b, c);
         await().until(() -> Stream.of(a, b, c).allMatch(TakeOverTest::isOneOfThree));
     }
 
