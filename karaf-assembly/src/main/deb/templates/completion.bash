@@ -10,7 +10,7 @@ _bowline() {
         [backup]="--help --key --output -o"
         [kubectl]=--help [helm]=--help
         [pack]="--arch --cni-version --containerd-version --coredns-version --etcd-version --from --helm-version --help
-            --mirror --output --pause-version --runc-version -o"
+            --mirror --output --pause-version --runc-version --traefik-version -o"
         [manage-host]="--force --help --off"
         [deploy]="--first --help --key --max-failures --name --sequence --version --wait --yes -y"
     )

@@ -30,13 +30,19 @@ class KubernetesUploadTest extends ContentSiteFixture {
     private static final byte[] LAYER = TestImages.layer(100, 1);
 
     private static Map<String, byte[]> bundle(String dnsArchitecture) {
+        return bundle(dnsArchitecture, "");
+    }
+
+    /** @param ingressImage is named, but not included */
+    private static Map<String, byte[]> bundle(String dnsArchitecture, String ingressImage) {
         Map<String, KubernetesManifest.Program> programs = new HashMap<>();
         KubernetesManifest.REQUIRED.forEach(name ->
                 programs.put(name, new KubernetesManifest.Program(name.length(), Sha256.hex(name.getBytes(UTF_8)))));
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put(
                 KubernetesManifest.FILE,
-                new KubernetesManifest("1.34.3", "amd64", Map.of("etcd", "3.5.16"), programs, PAUSE, DNS).toJson());
+                new KubernetesManifest("1.34.3", "amd64", Map.of("etcd", "3.5.16"), programs, PAUSE, DNS, ingressImage)
+                        .toJson());
         programs.keySet().forEach(name -> files.put("bin/" + name, name.getBytes(UTF_8)));
         TestImages images = new TestImages();
         images.list(PAUSE, images.image("amd64", LAYER));
@@ -68,6 +74,7 @@ class KubernetesUploadTest extends ContentSiteFixture {
         byte[] tar = TestImages.tar(bundle("amd64"));
         assertRefused(Arrays.copyOf(tar, 5000), "k.tar");
         assertRefused(TestImages.tar(bundle("arm64")), DNS);
+        assertRefused(TestImages.tar(bundle("amd64", "docker.io/library/traefik:v3")), "traefik");
 
         Map<String, byte[]> files = bundle("amd64");
         files.remove(TestImages.path(TestImages.digest(LAYER)));

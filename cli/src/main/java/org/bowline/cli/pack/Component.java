@@ -13,6 +13,7 @@ enum Component {
     CNI,
     HELM,
     COREDNS,
+    TRAEFIK,
     PAUSE;
 
     /** Returns the option that selects another version. */

@@ -23,7 +23,8 @@ record KubernetesBundle(
         Map<String, Path> programs,
         ImageLayout images,
         String pauseImage,
-        String dnsImage) {
+        String dnsImage,
+        String ingressImage) {
 
     /** Writes the bundle. The same content always gives the same bytes. */
     void writeTo(OutputStream out) throws IOException {
@@ -34,7 +35,8 @@ record KubernetesBundle(
         }
         Map<String, String> byName = new HashMap<>();
         versions.forEach((component, number) -> byName.put(component.key(), number));
-        var manifest = new KubernetesManifest(version, architecture, byName, listed, pauseImage, dnsImage);
+        var manifest =
+                new KubernetesManifest(version, architecture, byName, listed, pauseImage, dnsImage, ingressImage);
         TarWriter tar = new TarWriter(out);
         tar.addFile(KubernetesManifest.FILE, manifest.toJson());
         for (String name : manifest.programs().keySet()) {

@@ -1,7 +1,9 @@
 package org.bowline.cli.pack;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -23,6 +25,7 @@ import org.bowline.cli.CliException;
 record KubernetesDirectory(Path directory, Workspace workspace, PrintStream log) {
     private static final String PAUSE = "pause";
     private static final String DNS = "coredns";
+    private static final String INGRESS = "traefik";
 
     /**
      * Checks the programs and builds the images.
@@ -51,7 +54,25 @@ record KubernetesDirectory(Path directory, Workspace workspace, PrintStream log)
         boolean catatonit = file(PAUSE).toRealPath().endsWith("catatonit");
         String pause = images.add(PAUSE, file(PAUSE), catatonit ? List.of("-P") : List.of());
         String dns = images.add(DNS, file(DNS), List.of());
-        return new KubernetesBundle(version, architecture, versions, programs, layout, pause, dns);
+        String ingress = "";
+        if (Files.isRegularFile(file(INGRESS))) {
+            ingress = images.add(INGRESS, file(INGRESS), List.of());
+        } else {
+            log.println(
+                    "Warning: " + directory + " does not contain traefik, so the cluster will not serve Ingresses.");
+        }
+        warnIfPortmapIsOld();
+        return new KubernetesBundle(version, architecture, versions, programs, layout, pause, dns, ingress);
+    }
+
+    /** Distributions build the plug-ins without a version, so this looks for the name of portmap's nftables table. */
+    private void warnIfPortmapIsOld() throws IOException {
+        try (InputStream in = Files.newInputStream(file("portmap"))) {
+            if (!new String(in.readNBytes(32 << 20), StandardCharsets.ISO_8859_1).contains("cni_hostport")) {
+                log.println(
+                        "Warning: portmap does not support nftables, so pods with a hostPort will not start. Use newer CNI plug-ins.");
+            }
+        }
     }
 
     /** Returns the versions that the programs report. They only describe an upgrade, so a missing one is no error. */

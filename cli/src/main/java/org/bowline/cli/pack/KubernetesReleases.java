@@ -27,6 +27,7 @@ final class KubernetesReleases {
     /** A sentence for error messages. */
     static final String LIST = "The versions are listed at https://kubernetes.io/releases/";
 
+    private static final String INGRESS = "traefik";
     private static final String REGISTRY = "registry.k8s.io";
 
     private final Downloader downloader;
@@ -70,8 +71,10 @@ final class KubernetesReleases {
         for (Asset asset : assets) {
             download(asset, Objects.requireNonNull(hashes.get(asset)));
         }
+        String ingress = new ProgramImage(workspace, layout, architecture)
+                .add(INGRESS, Objects.requireNonNull(programs.remove(INGRESS)), List.of());
         Map<Component, String> all = Stream.of(Component.values()).collect(Collectors.toMap(one -> one, versions));
-        return new KubernetesBundle(version, architecture, all, programs, layout, pause, dns);
+        return new KubernetesBundle(version, architecture, all, programs, layout, pause, dns, ingress);
     }
 
     private List<Asset> assets(String version, Function<Component, String> versions) {
@@ -108,7 +111,7 @@ final class KubernetesReleases {
                 "https://github.com/containernetworking/plugins/releases/download/v{version}/",
                 "cni-plugins-linux-{arch}-v{version}.tgz",
                 "{file}.sha256",
-                List.of("bridge", "host-local", "loopback")));
+                List.of("bridge", "host-local", "loopback", "portmap")));
         assets.add(asset(
                 Component.HELM,
                 versions,
@@ -116,6 +119,13 @@ final class KubernetesReleases {
                 "helm-v{version}-linux-{arch}.tar.gz",
                 "{file}.sha256sum",
                 List.of("helm")));
+        assets.add(asset(
+                Component.TRAEFIK,
+                versions,
+                "https://github.com/traefik/traefik/releases/download/v{version}/",
+                "traefik_v{version}_linux_{arch}.tar.gz",
+                "traefik_v{version}_checksums.txt",
+                List.of(INGRESS)));
         return assets;
     }
 
@@ -129,7 +139,12 @@ final class KubernetesReleases {
         String version = versions.apply(component);
         String name = file.replace("{version}", version).replace("{arch}", architecture);
         String fix = "Check that version " + version + " exists, or choose another with " + component.option();
-        return new Asset(base.replace("{version}", version), name, checksums.replace("{file}", name), fix, names);
+        return new Asset(
+                base.replace("{version}", version),
+                name,
+                checksums.replace("{file}", name).replace("{version}", version),
+                fix,
+                names);
     }
 
     /**
@@ -166,7 +181,7 @@ final class KubernetesReleases {
         for (String name : asset.programs()) {
             if (programs.containsKey(name)) {
                 ElfFile.require(name + " from " + asset.base() + asset.file(), programs.get(name), architecture);
-            } else if (KubernetesManifest.REQUIRED.contains(name)) {
+            } else if (KubernetesManifest.REQUIRED.contains(name) || name.equals(INGRESS)) {
                 throw CliException.preconditionFailed(
                         asset.file() + " does not contain " + name, "Choose another version of this component");
             }

@@ -54,7 +54,8 @@ final class PackKubernetes {
               -o, --output FILE        The file to write (default: kubernetes-VERSION-ARCH.tar)
               --mirror URL             Download https://HOST/PATH from URL/HOST/PATH instead
               --from DIRECTORY         Download nothing, and take all programs from this directory,
-                                       including coredns and pause, from which the images are built
+                                       including coredns, pause and optionally traefik, from which the
+                                       images are built
 
             The versions of Kubernetes, with the default versions of the other components:
             %s

@@ -20,6 +20,9 @@ final class SiteRequirements {
     /** Every site has these. Helm renders for the namespace {@code default}. */
     private static final Set<Requirement> PROVIDED = Set.of(
             new Requirement(Requirement.Type.STORAGE_CLASS, "local"),
+            new Requirement(Requirement.Type.INGRESS_CLASS, ""),
+            new Requirement(Requirement.Type.INGRESS_CLASS, "traefik"),
+            new Requirement(Requirement.Type.NETWORK_POLICY, ""),
             new Requirement(Requirement.Type.NAMESPACE, "kube-system"));
 
     private static final Pattern COMMON_RESOURCE = Pattern.compile("(cpu|memory|ephemeral-storage)=.*");
@@ -65,7 +68,6 @@ final class SiteRequirements {
         return switch (type) {
             case STORAGE_CLASS, INGRESS_CLASS, RUNTIME_CLASS, METRICS, LOAD_BALANCER_CLASS, VOLUME_FEATURE ->
                 " (not included in Bowline)";
-            case HOST_PORT, NETWORK_POLICY -> " (ignored by Bowline's network)";
             default -> "";
         };
     }

@@ -122,7 +122,11 @@ final class ReleaseMirror implements AutoCloseable {
 
         version = Component.CNI.defaultVersion(kubernetes);
         path = github("containernetworking/plugins", version) + "cni-plugins-linux-" + arch + "-v" + version + ".tgz";
-        put(path, path + ".sha256", tgz(arch, "./", "bridge", "dhcp", "host-local", "loopback"));
+        put(path, path + ".sha256", tgz(arch, "./", "bridge", "dhcp", "host-local", "loopback", "portmap"));
+
+        version = Component.TRAEFIK.defaultVersion(kubernetes);
+        path = github("traefik/traefik", version) + "traefik_v" + version;
+        put(path + "_linux_" + arch + ".tar.gz", path + "_checksums.txt", tgz(arch, "", "traefik"));
 
         path = "/get.helm.sh/helm-v" + Component.HELM.defaultVersion(kubernetes) + "-linux-" + arch + ".tar.gz";
         put(path, path + ".sha256sum", tgz(arch, "linux-" + arch + "/", "helm"));

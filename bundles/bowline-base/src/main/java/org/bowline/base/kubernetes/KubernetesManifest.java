@@ -31,6 +31,7 @@ import org.bowline.base.json.StrictJson;
  * @param programs the programs, sorted by name; each name is a safe file name
  * @param pauseImage the full name and tag of the pod sandbox image
  * @param dnsImage the full name and tag of the CoreDNS image, whose entrypoint is CoreDNS
+ * @param ingressImage the same for Traefik; empty if the bundle has none
  */
 public record KubernetesManifest(
         String version,
@@ -38,7 +39,8 @@ public record KubernetesManifest(
         Map<String, String> versions,
         Map<String, Program> programs,
         String pauseImage,
-        String dnsImage) {
+        String dnsImage,
+        String ingressImage) {
 
     /** The name of the first entry. */
     public static final String FILE = "kubernetes.json";
@@ -62,6 +64,7 @@ public record KubernetesManifest(
             "bridge",
             "host-local",
             "loopback",
+            "portmap",
             "helm");
 
     /** The programs that are packed if they are available. */
@@ -109,6 +112,9 @@ public record KubernetesManifest(
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
         require(IMAGE, "image name", pauseImage);
         require(IMAGE, "image name", dnsImage);
+        if (!ingressImage.isEmpty()) {
+            require(IMAGE, "image name", ingressImage);
+        }
         if (!ARCHITECTURES.contains(architecture)) {
             throw new IllegalArgumentException("unsupported architecture \"" + architecture + "\"");
         }

@@ -33,7 +33,8 @@ class KubernetesManifestTest {
                 Map.of("etcd", "3.5.16"),
                 programs,
                 "registry.k8s.io/pause:3.10",
-                "example.com/dns/coredns:v1");
+                "example.com/dns/coredns:v1",
+                "");
         files.put(KubernetesManifest.FILE, manifest.toJson());
         KubernetesManifest.REQUIRED.forEach(name -> files.put("bin/" + name, name.getBytes(UTF_8)));
         files.put("oci-layout", "{}".getBytes(UTF_8));

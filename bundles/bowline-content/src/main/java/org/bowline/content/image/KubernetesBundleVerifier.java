@@ -3,6 +3,7 @@ package org.bowline.content.image;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Image;
@@ -30,7 +31,10 @@ public final class KubernetesBundleVerifier {
             throw e.refusal() == Refusal.IMAGE_INVALID ? invalid(e.detail()) : e;
         }
         String platform = "linux/" + manifest.architecture();
-        for (String required : List.of(manifest.pauseImage(), manifest.dnsImage())) {
+        List<String> named = Stream.of(manifest.pauseImage(), manifest.dnsImage(), manifest.ingressImage())
+                .filter(image -> !image.isEmpty())
+                .toList();
+        for (String required : named) {
             if (images.stream()
                     .filter(image -> image.names().contains(required))
                     .flatMap(image -> image.platforms().stream())
