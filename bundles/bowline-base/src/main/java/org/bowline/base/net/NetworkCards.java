@@ -86,7 +86,12 @@ public final class NetworkCards {
 
     /** Returns the scope of the given interface. */
     public static Scope scope(NetworkInterface card) {
-        return scope(SYSFS, card.getName());
+        return scope(card.getName());
+    }
+
+    /** Returns the scope of the interface with the given name, which need not have an address. */
+    public static Scope scope(String name) {
+        return scope(SYSFS, name);
     }
 
     static Scope scope(Path sysfs, String name) {

@@ -10,6 +10,7 @@ import org.bowline.api.ChangeListeners;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.base.thread.ReconcileLoop;
@@ -22,12 +23,15 @@ import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.controller.Attempts;
 import org.bowline.driver.kubernetes.controller.ClusterController;
+import org.bowline.driver.kubernetes.controller.Detours;
 import org.bowline.driver.kubernetes.controller.LostHosts;
+import org.bowline.driver.kubernetes.controller.NodeRemoval;
 import org.bowline.driver.kubernetes.drain.KubernetesDrainer;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
@@ -67,6 +71,7 @@ final class ActiveNode implements PathChecks.Source {
     private volatile NodeSpec spec;
 
     // Confined to the network thread.
+    private final Detours detours = new Detours();
     private @Nullable Topology lastTopology;
     private @Nullable Intent lastIntent;
 
@@ -117,7 +122,7 @@ final class ActiveNode implements PathChecks.Source {
     }
 
     /** Returns whether this is the preferred node among those whose API server is ready. */
-    private boolean isActing(NodeSpec now) {
+    boolean isActing(NodeSpec now) {
         return reports().running(now, "kube-apiserver").indexOf(now.self()) == 0;
     }
 
@@ -125,11 +130,22 @@ final class ActiveNode implements PathChecks.Source {
         NodeSpec now = spec;
         attempts.run("probe the other hosts", () -> network.detectLostHosts(now));
         lostHosts.update(network.lost());
-        attempts.run("update the network", () -> network.update(now));
+        attempts.run("update the network", () -> updateDetours(now, network.update(now)));
         if (now.isControlPlane()) {
             announceChanges(now);
         }
         return NETWORK_INTERVAL;
+    }
+
+    /** Without a cache, the detours stay as they are. A stale one still tells where else a Service has pods. */
+    private void updateDetours(NodeSpec now, Lan lan) throws IOException {
+        Optional<ClusterState> state = node.connection().state();
+        if (!reports().virtualIpHolders(now).contains(now.self())) {
+            detours.reset();
+            network.updateDetours(List.of(), lan);
+        } else if (state.isPresent()) {
+            network.updateDetours(detours.select(now, lan.subnet(), state.get(), network.lost()), lan);
+        }
     }
 
     private void announceChanges(NodeSpec now) {
@@ -203,7 +219,10 @@ final class ActiveNode implements PathChecks.Source {
     /** Returns the status according to this node. Does not block. */
     KubernetesStatus status() {
         return StatusRules.evaluate(
-                hosts(), node.connection().state(), node.connection().overflow());
+                hosts(),
+                node.connection().state(),
+                node.connection().overflow(),
+                network.modules().all());
     }
 
     List<KubernetesAccess.Node> nodes() {
@@ -249,7 +268,24 @@ final class ActiveNode implements PathChecks.Source {
         if (state.isStale()) {
             throw new RefusedException(KubernetesRefusals.UNAVAILABLE, "The node's cache is out of date");
         }
-        return TargetRules.select(state, network.lost());
+        return TargetRules.select(state, network.lost(), spec.config().addressPool());
+    }
+
+    /** Throws while a node that is not lost must stay until its replacement has joined. */
+    void checkExpel(Peer leaving, List<Cluster.Node> nodes) throws IOException {
+        if (!network.lost().contains(leaving) && NodeRemoval.waitsForReplacement(leaving, nodes, spec, reports())) {
+            throw new IOException("Waiting for the nodes that are joining");
+        }
+    }
+
+    /** Drains another node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
+    void expel(Peer leaving, NodeRemoval removal) throws IOException {
+        if (!network.lost().contains(leaving)) {
+            removal.drain(leaving, node.connection().client());
+        }
+        NodeRemoval.removeForgottenMembers(node.etcd(), hosts());
+        node.etcd().remove(spec.etcdPeerUrl(leaving));
+        removal.unregister(leaving, node.connection().client());
     }
 
     PathChecks checks() {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Reason;
@@ -51,7 +52,9 @@ import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.network.Lan;
+import org.bowline.driver.kubernetes.network.NetworkModules;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
+import org.bowline.driver.kubernetes.network.ReservedPorts;
 import org.bowline.driver.kubernetes.node.Bundles;
 import org.bowline.driver.kubernetes.node.HostChecks;
 import org.bowline.driver.kubernetes.node.LocalNode;
@@ -92,7 +95,6 @@ public final class KubernetesDriver implements RoleDriver {
     private final StateFile identityFile;
     private final Slice<Cluster> clusters;
     private final RecoveryRequests recoveries;
-    private final NodeRemoval removal;
     private final Repairs repairs;
     private final ChangeListeners changes = new ChangeListeners();
     private final List<ClusterStorage> storages = new CopyOnWriteArrayList<>();
@@ -120,10 +122,12 @@ public final class KubernetesDriver implements RoleDriver {
         this.imagesInUse = imagesInUse;
         bundles = new Bundles(store, new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
         controlPlane = new ControlPlaneClient(peers, new NodeReports(presence));
-        network = new NodeNetwork(controlPlane.reports());
+        NetworkModules modules =
+                new NetworkModules(bundles.paths(), NetworkModuleBinding::isInstalled, System::nanoTime);
+        network = new NodeNetwork(
+                bundles.paths(), controlPlane.reports(), modules, () -> ReservedPorts.transports(group.view()));
         clusters = group.slice(Cluster.SLICE, Cluster.class);
         recoveries = new RecoveryRequests(group);
-        removal = new NodeRemoval(Kubectl.of(bundles.paths()));
         identityFile = new StateFile(bundles.paths().node().resolve("identity"));
     }
 
@@ -194,7 +198,7 @@ public final class KubernetesDriver implements RoleDriver {
                 + spec.self().number());
         if (active == null) {
             Addons addons = new Addons(
-                    Kubectl.of(paths()), bundle -> bundles.read(bundle).dnsImage());
+                    Kubectl.of(paths()), bundle -> bundles.read(bundle).dnsImage(), this::reservedPorts);
             ClusterController controller = new ClusterController(addons, imagesInUse, host);
             active = new ActiveNode(spec, local, network, controlPlane, controller, group, changes);
             active.start();
@@ -321,25 +325,13 @@ public final class KubernetesDriver implements RoleDriver {
         if (leaving.host().equals(own.self().host())) {
             throw new IOException("Waiting for another control-plane node to be running");
         }
-        List<Cluster.Node> nodes = cluster().map(Cluster::nodes).orElse(List.of());
-        if (!self.network().lost().contains(leaving)
-                && NodeRemoval.waitsForReplacement(leaving, nodes, self.spec(), self.reports())) {
-            throw new IOException("Waiting for the nodes that are joining");
-        }
+        self.checkExpel(leaving, cluster().map(Cluster::nodes).orElse(List.of()));
     }
 
-    /** Drains the node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
     @Override
     public void expel(Assignment own, Peer leaving) throws IOException {
         checkExpel(own, leaving);
-        ActiveNode self = active();
-        ApiConnection connection = self.node().connection();
-        if (!self.network().lost().contains(leaving)) {
-            removal.drain(leaving, connection.client());
-        }
-        NodeRemoval.removeForgottenMembers(self.node().etcd(), self.hosts());
-        self.node().etcd().remove(self.spec().etcdPeerUrl(leaving));
-        removal.unregister(leaving, connection.client());
+        active().expel(leaving, new NodeRemoval(Kubectl.of(paths())));
     }
 
     /** Registers a listener for changes of the cached objects and of the nodes. It must not block. */
@@ -357,6 +349,14 @@ public final class KubernetesDriver implements RoleDriver {
     /** Returns the manifest of the bundle that this node runs. */
     KubernetesManifest manifest() throws IOException {
         return bundles.read(active().spec().assignment().content().orElseThrow());
+    }
+
+    Set<Integer> reservedPorts() {
+        return ReservedPorts.of(group.view(), registry.view().address());
+    }
+
+    NetworkModules modules() {
+        return network.modules();
     }
 
     NodePaths paths() {

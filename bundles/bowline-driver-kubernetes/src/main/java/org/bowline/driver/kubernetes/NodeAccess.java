@@ -1,28 +1,33 @@
 package org.bowline.driver.kubernetes;
 
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.identity.Host;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.NetworkAccess;
+import org.bowline.driver.kubernetes.api.NetworkModule;
+import org.bowline.driver.kubernetes.api.NetworkOffer;
+import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Implements {@link KubernetesAccess} with the driver of this host. */
+/** Implements the module's API with the driver of this host. */
 @Component
-public final class NodeAccess implements KubernetesAccess {
+public final class NodeAccess implements KubernetesAccess, NetworkAccess {
     private final KubernetesDriver driver;
     private final Host host;
 
@@ -68,9 +73,51 @@ public final class NodeAccess implements KubernetesAccess {
     }
 
     @Override
-    public Map<String, String> loadBalancerPorts(Collection<Service> services) throws IOException {
-        return LoadBalancers.of(driver.controlPlane().spec(), List.of(), host.facts())
-                .portOwners(services);
+    public NetworkOffer network() throws IOException {
+        LoadBalancers balancers = LoadBalancers.of(driver.controlPlane().spec(), List.of(), host.facts());
+        return new NetworkOffer(
+                balancers::conflicts,
+                driver.reservedPorts(),
+                driver.modules().has(NetworkModule.Feature.NETWORK_POLICY));
+    }
+
+    @Override
+    public Optional<Path> cniPlugin(NetworkModule module) {
+        return driver.modules().pluginOf(module);
+    }
+
+    @Override
+    public boolean isActing() {
+        try {
+            ActiveNode self = driver.active();
+            return self.isActing(self.spec());
+        } catch (RefusedException notANode) {
+            return false;
+        }
+    }
+
+    @Override
+    public Map<String, String> gateways() throws IOException {
+        NodeSpec spec = driver.active().spec();
+        Map<String, String> gateways = new TreeMap<>();
+        spec.nodes().forEach(node -> gateways.put(node.address(), spec.config().gateway(node)));
+        return gateways;
+    }
+
+    @Override
+    public void apply(String manifest) throws IOException {
+        driver.controlPlane().requireApi();
+        Kubectl.of(driver.paths()).apply(manifest);
+    }
+
+    @Override
+    public Optional<String> ingressImage() throws IOException {
+        return Optional.of(driver.manifest().ingressImage()).filter(image -> !image.isEmpty());
+    }
+
+    @Override
+    public byte[] deriveSecret(String purpose) throws IOException {
+        return driver.controlPlane().node().keys().derive(purpose);
     }
 
     @Override

@@ -1,12 +1,9 @@
 package org.bowline.volumes.control;
 
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.bowline.api.Refusal;
@@ -14,6 +11,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
+import org.bowline.driver.kubernetes.api.NetworkOffer;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 
@@ -72,7 +70,7 @@ record NodelessAccess(NodelessSite site, NodelessHost self, BooleanSupplier aliv
     }
 
     @Override
-    public Map<String, String> loadBalancerPorts(Collection<Service> services) {
+    public NetworkOffer network() {
         throw new UnsupportedOperationException("There is no load balancer");
     }
 

@@ -1,12 +1,9 @@
 package org.bowline.volumes.control;
 
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +14,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.NetworkOffer;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.TestSite;
@@ -102,7 +100,7 @@ final class TestDriver {
         }
 
         @Override
-        public Map<String, String> loadBalancerPorts(Collection<Service> services) {
+        public NetworkOffer network() {
             throw new UnsupportedOperationException("There is no load balancer");
         }
 

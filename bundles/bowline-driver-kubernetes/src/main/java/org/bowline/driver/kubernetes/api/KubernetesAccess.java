@@ -1,12 +1,9 @@
 package org.bowline.driver.kubernetes.api;
 
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Subscription;
@@ -54,12 +51,8 @@ public interface KubernetesAccess {
     /** Returns the nodes, in the same order on every host. */
     List<Node> nodes() throws IOException;
 
-    /**
-     * Returns the ports that the load balancer could not give to another Service if only these existed.
-     *
-     * @return a phrase such as "the hosts" or "the Service shop/web" for each port, such as {@code 80/TCP}
-     */
-    Map<String, String> loadBalancerPorts(Collection<Service> services) throws IOException;
+    /** Returns what the network can give to an application. */
+    NetworkOffer network() throws IOException;
 
     /** Returns the start of a command line that runs a program in a container on this host. Works on any node. */
     List<String> execCommand(String containerId);

@@ -21,6 +21,7 @@ import org.bowline.driver.kubernetes.model.CheckReport.Check;
 import org.bowline.driver.kubernetes.model.CheckReport.State;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.model.Subnet;
 
 /**
  * Runs each check once, and finds the cause of a failure by trying the direct path. Single use.
@@ -33,7 +34,7 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
     private static final int THOROUGH = 8;
 
     private static final String API_NAME = "kubernetes.default.svc.cluster.local";
-    private static final int DNS_POD_PORT = 5353; // see addons.yaml
+    private static final int DNS_PORT = 53;
     private static final int MAX_NEIGHBOURS = 4; // in a large cluster, each node is still checked by several others
 
     /** Returns the findings in the order of the checks. Without a working DNS, the other paths are not tried. */
@@ -57,13 +58,13 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
             return Finding.failed(Owner.NODE, "CoreDNS is not running on " + host(), logs);
         }
         Optional<String> expected = Optional.of(spec().config().apiAddress());
-        if (probes.resolve(API_NAME, at(spec().config().dnsAddress(), 53)).equals(expected)) {
+        if (probes.resolve(API_NAME, at(spec().config().dnsAddress(), DNS_PORT)).equals(expected)) {
             return Finding.PASSED;
         }
         boolean ready = targets.map(
                         known -> known.dnsPods().containsKey(spec().self().name()))
                 .orElse(true);
-        return ready && probes.resolve(API_NAME, at("127.0.0.1", DNS_POD_PORT)).equals(expected)
+        return ready && probes.resolve(API_NAME, at("127.0.0.1", DNS_PORT)).equals(expected)
                 ? serviceFailure("Pods on " + host() + " cannot reach the DNS Service")
                 : Finding.failed(Owner.NODE, "CoreDNS is not ready on " + host(), logs);
     }
@@ -76,7 +77,7 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
             return Finding.SKIPPED;
         }
         List<InetSocketAddress> pods = others.stream()
-                .map(node -> at(Objects.requireNonNull(known.dnsPods().get(node.name())), DNS_POD_PORT))
+                .map(node -> at(Objects.requireNonNull(known.dnsPods().get(node.name())), DNS_PORT))
                 .toList();
         List<Boolean> reached = probes.connect(pods, false);
         int failed = reached.indexOf(false);
@@ -125,6 +126,16 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
         if (!hosts.reports().virtualIpHolders(spec()).contains(spec().self())) {
             return Finding.SKIPPED;
         }
+        for (String address : spec().config().addressPool()) {
+            if (!probes.isConnected(address)) {
+                return Finding.failed(
+                        Owner.OTHER,
+                        "%s has no working interface in the network of %s, which is in the address pool"
+                                .formatted(host(), address),
+                        "Connect " + host()
+                                + " to that network, or change the address pool in the cluster's settings.");
+            }
+        }
         String address = spec().config().virtualIp().orElseThrow();
         return probes.otherOwner(address)
                 .map(mac -> Finding.failed(
@@ -165,8 +176,8 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
         }
         List<Endpoint> silent = new ArrayList<>();
         for (PublishedPort port : service.ports()) {
-            boolean local = allConnect(service.name(), localEntrances(port), false);
-            Optional<InetSocketAddress> remote = remoteEntrance(port);
+            boolean local = allConnect(service.name(), localEntrances(service, port), false);
+            Optional<InetSocketAddress> remote = remoteEntrance(service, port);
             if (local && allConnect(service.name(), remote.stream().toList(), true)) {
                 return Finding.PASSED;
             }
@@ -208,10 +219,15 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
     }
 
     /** Returns the addresses of a port that this node's kube-proxy serves. */
-    private List<InetSocketAddress> localEntrances(PublishedPort port) {
+    private List<InetSocketAddress> localEntrances(PublishedService service, PublishedPort port) {
         List<InetSocketAddress> entrances = new ArrayList<>();
-        if (port.port() != 0 && !spec().isLeaving(spec().self())) {
-            entrances.add(at(spec().config().virtualIp().orElse(spec().self().address()), port.port()));
+        Optional<String> virtualIp = spec().config().virtualIp();
+        if (port.port() != 0 && !service.address().isEmpty()) {
+            entrances.add(at(service.address(), port.port()));
+        } else if (port.port() != 0
+                && !spec().isLeaving(spec().self())
+                && (virtualIp.isPresent() || !service.local())) {
+            entrances.add(at(virtualIp.orElse(spec().self().address()), port.port()));
         }
         if (port.nodePort() != 0) {
             entrances.add(at(spec().self().address(), port.nodePort()));
@@ -220,12 +236,21 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
     }
 
     /** Returns an address at which another node serves the port to users. */
-    private Optional<InetSocketAddress> remoteEntrance(PublishedPort port) {
+    private Optional<InetSocketAddress> remoteEntrance(PublishedService service, PublishedPort port) {
         List<Peer> holders = hosts.reports().virtualIpHolders(spec());
-        if (port.port() != 0 && !holders.isEmpty() && !holders.contains(spec().self())) {
+        // The holder may send the packets of a local Service to any node with a pod, and a node drops its own.
+        Subnet ownPods = spec().config().podSubnet(spec().self());
+        boolean mayReturn = service.local()
+                && (port.endpoints().size() == CheckTargets.MAX_ENDPOINTS
+                        || port.endpoints().stream()
+                                .map(Endpoint::address)
+                                .anyMatch(ip -> ownPods.contains(ip)
+                                        || ip.equals(spec().self().address())));
+        boolean atVirtualIp = port.port() != 0 && service.address().isEmpty();
+        if (atVirtualIp && !mayReturn && !holders.isEmpty() && !holders.contains(spec().self())) {
             return spec().config().virtualIp().map(address -> at(address, port.port()));
         }
-        return port.nodePort() == 0
+        return port.nodePort() == 0 || service.local()
                 ? Optional.empty()
                 : neighbours().stream().findFirst().map(node -> at(node.address(), port.nodePort()));
     }

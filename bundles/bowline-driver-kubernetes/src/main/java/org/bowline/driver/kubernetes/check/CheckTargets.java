@@ -15,9 +15,16 @@ public record CheckTargets(Map<String, String> dnsPods, List<PublishedService> s
 
     /**
      * @param name {@code namespace/name}
+     * @param address the load balancer's address if that is in the pool; otherwise empty
+     * @param local whether only the nodes with its pods accept connections from the network
      * @param ports empty if the Service names only ports that its pods do not have
      */
-    public record PublishedService(String name, List<PublishedPort> ports) {}
+    public record PublishedService(String name, String address, boolean local, List<PublishedPort> ports) {
+        /** Creates a Service at the default addresses, which every node forwards. */
+        PublishedService(String name, List<PublishedPort> ports) {
+            this(name, "", false, ports);
+        }
+    }
 
     /**
      * A TCP port of a Service.

@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.check;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.Hashtable;
 import java.util.List;
@@ -78,6 +79,13 @@ final class PodProbes implements Probes {
     @Override
     public Firewall firewall() throws IOException {
         return Firewall.ofHost();
+    }
+
+    @Override
+    public boolean isConnected(String address) throws IOException {
+        String device = Lan.devicesFor(List.of(address)).get(address);
+        NetworkInterface card = device == null ? null : NetworkInterface.getByName(device);
+        return card != null && card.isUp(); // which includes the carrier
     }
 
     /**

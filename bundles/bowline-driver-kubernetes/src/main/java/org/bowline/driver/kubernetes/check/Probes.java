@@ -24,6 +24,9 @@ interface Probes {
     /** Returns the parts of this host's firewall that could block pods. */
     Firewall firewall() throws IOException;
 
+    /** Returns whether this host has an interface with a link in the subnet of an address. */
+    boolean isConnected(String address) throws IOException;
+
     /** Returns the MAC address of another machine that has recently answered for an address of this host. */
     Optional<String> otherOwner(String address) throws IOException;
 }

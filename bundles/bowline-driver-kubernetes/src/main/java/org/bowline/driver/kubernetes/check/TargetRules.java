@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.Selectors;
 
 /** Selects the {@link CheckTargets}. Workers never load this class, which needs the Kubernetes client. */
 public final class TargetRules {
@@ -32,15 +34,18 @@ public final class TargetRules {
 
     private TargetRules() {}
 
-    /** @param lost the nodes whose pods do not count as ready */
-    public static CheckTargets select(ClusterState state, List<Peer> lost) {
+    /**
+     * @param lost the nodes whose pods do not count as ready
+     * @param pool the cluster's address pool
+     */
+    public static CheckTargets select(ClusterState state, List<Peer> lost, List<String> pool) {
         Map<String, String> dnsPods = new TreeMap<>();
         for (Pod pod : readyPods(state, "kube-system", Map.of("k8s-app", "kube-dns"), lost)) {
             dnsPods.put(pod.getSpec().getNodeName(), pod.getStatus().getPodIP());
         }
         List<PublishedService> services = state.services().all().stream()
                 .filter(TargetRules::canBeChecked)
-                .flatMap(service -> describe(service, state, lost).stream())
+                .flatMap(service -> describe(service, state, lost, pool).stream())
                 .limit(MAX_SERVICES)
                 .toList();
         return new CheckTargets(dnsPods, services);
@@ -52,13 +57,13 @@ public final class TargetRules {
         return ("LoadBalancer".equals(spec.getType()) || "NodePort".equals(spec.getType()))
                 && !"false".equals(service.getMetadata().getAnnotations().get(ANNOTATION))
                 && !spec.getSelector().isEmpty()
-                && !"Local".equals(spec.getExternalTrafficPolicy())
                 && spec.getLoadBalancerSourceRanges().isEmpty()
                 && !Boolean.TRUE.equals(spec.getPublishNotReadyAddresses());
     }
 
-    /** Returns empty if the Service has no ready pod, or publishes no TCP port. */
-    private static Optional<PublishedService> describe(Service service, ClusterState state, List<Peer> lost) {
+    /** Returns empty if the Service has no ready pod, publishes no TCP port, or may be closed to the checks. */
+    private static Optional<PublishedService> describe(
+            Service service, ClusterState state, List<Peer> lost, List<String> pool) {
         List<Pod> pods = readyPods(
                 state, service.getMetadata().getNamespace(), service.getSpec().getSelector(), lost);
         boolean balanced = LoadBalancers.hasAddress(service);
@@ -70,14 +75,26 @@ public final class TargetRules {
                         endpoints(port, pods)))
                 .filter(port -> balanced || port.nodePort() != 0)
                 .toList();
-        if (pods.isEmpty() || published.isEmpty()) {
+        if (pods.isEmpty() || published.isEmpty() || pods.stream().anyMatch(pod -> isIsolated(pod, state))) {
             return Optional.empty();
         }
         List<PublishedPort> ports = published.stream()
                 .filter(port -> !port.endpoints().isEmpty())
                 .limit(MAX_PORTS)
                 .toList();
-        return Optional.of(new PublishedService(KubernetesObjects.fullName(service), ports));
+        String address = LoadBalancers.addressesOf(service).stream()
+                .filter(pool::contains)
+                .findFirst()
+                .orElse("");
+        return Optional.of(new PublishedService(
+                KubernetesObjects.fullName(service), address, LoadBalancers.isLocal(service), ports));
+    }
+
+    private static boolean isIsolated(Pod pod, ClusterState state) {
+        return state.networkPolicies().in(pod.getMetadata().getNamespace()).stream()
+                .map(NetworkPolicy::getSpec)
+                .filter(policy -> policy.getPolicyTypes().contains("Ingress"))
+                .anyMatch(policy -> policy.getPodSelector() == null || Selectors.matches(policy.getPodSelector(), pod));
     }
 
     private static List<Endpoint> endpoints(ServicePort port, List<Pod> pods) {

@@ -16,16 +16,21 @@ public record Kubectl(Path program, Path kubeconfig) {
         return new Kubectl(paths.bin().resolve("kubectl"), NodePaths.ADMIN_KUBECONFIG);
     }
 
-    /** Applies YAML documents on the server, and overwrites conflicting fields. Must not be called concurrently. */
+    /** Applies YAML documents on the server, and overwrites conflicting fields. */
     public void apply(String manifest) throws IOException {
-        Path file = Files.writeString(kubeconfig.resolveSibling("applied.yaml"), manifest);
-        run(
-                "apply",
-                "--server-side",
-                "--force-conflicts",
-                "--validate=false",
-                "--field-manager=bowline",
-                "--filename=" + file);
+        Path file = Files.createTempFile(kubeconfig.getParent(), "applied", ".yaml");
+        try {
+            Files.writeString(file, manifest);
+            run(
+                    "apply",
+                    "--server-side",
+                    "--force-conflicts",
+                    "--validate=false",
+                    "--field-manager=bowline",
+                    "--filename=" + file);
+        } finally {
+            Files.delete(file);
+        }
     }
 
     /** Cordons a node and evicts its pods. Fails if they have not stopped after 20 s. Can be repeated. */

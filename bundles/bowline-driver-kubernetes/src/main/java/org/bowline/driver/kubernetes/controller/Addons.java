@@ -1,16 +1,21 @@
 package org.bowline.driver.kubernetes.controller;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.bowline.api.content.Digest;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.kubernetes.client.api.ClusterState;
-import org.jspecify.annotations.Nullable;
 
-/** Installs CoreDNS, and installs it again if it is deleted or its Service no longer selects it. Not thread-safe. */
+/**
+ * Installs CoreDNS and the rule for host ports, and does so again if CoreDNS is deleted or its Service no longer
+ * selects it. Not thread-safe.
+ */
 public final class Addons {
     /** Reads the name of the CoreDNS image from a Kubernetes bundle. */
     public interface DnsImages {
@@ -19,11 +24,14 @@ public final class Addons {
 
     private final Kubectl kubectl;
     private final DnsImages dnsImages;
-    private @Nullable Digest appliedBundle;
+    private final Supplier<Set<Integer>> reservedPorts;
+    private List<?> applied = List.of();
 
-    public Addons(Kubectl kubectl, DnsImages dnsImages) {
+    /** @param reservedPorts returns the ports that no pod may have as a {@code hostPort} */
+    public Addons(Kubectl kubectl, DnsImages dnsImages, Supplier<Set<Integer>> reservedPorts) {
         this.kubectl = kubectl;
         this.dnsImages = dnsImages;
+        this.reservedPorts = reservedPorts;
     }
 
     void reconcile(NodeSpec spec, ClusterState state) throws IOException {
@@ -34,16 +42,20 @@ public final class Addons {
                         .filter(service -> Map.of("k8s-app", "kube-dns")
                                 .equals(service.getSpec().getSelector()))
                         .isPresent();
-        if (!bundle.equals(appliedBundle) || !installed) {
+        String ports = reservedPorts.get().stream().sorted().toList().toString();
+        List<?> desired = List.of(bundle, ports);
+        if (!desired.equals(applied) || !installed) {
             Map<String, String> values = Map.of(
                     "dnsImage",
                     dnsImages.of(bundle),
                     "dnsAddress",
                     spec.config().dnsAddress(),
                     "dnsDirectory",
-                    NodePaths.DNS.toString());
+                    NodePaths.DNS.toString(),
+                    "reservedPorts",
+                    ports);
             kubectl.apply(Templates.render("addons.yaml", values));
-            appliedBundle = bundle;
+            applied = desired;
         }
     }
 }

@@ -2,6 +2,8 @@ package org.bowline.driver.kubernetes.controller;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.Host;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -34,10 +36,12 @@ public final class ClusterController {
         if (state.isStale()) {
             return false;
         }
-        LoadBalancers loadBalancers = LoadBalancers.of(spec, lost, host.facts());
+        Map<String, String> nodes = spec.nodes().stream().collect(Collectors.toMap(Peer::name, Peer::address));
         boolean done = attempts.runWithBackoff("update the nodes", () -> NodeObjects.reconcile(spec, state, api));
         done &= attempts.runWithBackoff("apply the add-ons", () -> addons.reconcile(spec, state));
-        done &= attempts.runWithBackoff("update the load balancers", () -> loadBalancers.reconcile(state, api));
+        done &= attempts.runWithBackoff(
+                "update the load balancers",
+                () -> LoadBalancers.of(spec, lost, host.facts()).reconcile(state, nodes, api));
         done &= attempts.runWithBackoff(
                 "record the images in use",
                 () -> imagesInUse.update(spec.assignment().cluster(), state));

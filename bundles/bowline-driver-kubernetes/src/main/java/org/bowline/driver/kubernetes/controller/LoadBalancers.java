@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.LoadBalancerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,27 +17,38 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
+import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * Gives each Service of type LoadBalancer the virtual IP or, without one, the addresses of the nodes. kube-proxy
- * forwards the traffic. All Services share these addresses, so a port belongs to the Service that had it first.
+ * Gives each Service of type LoadBalancer an address, to which kube-proxy forwards the traffic. Services share the
+ * addresses, so a port belongs to the Service that had it first. A Service that cannot have its ports at the default
+ * addresses gets an address of the pool.
  *
- * @param reservedPorts the TCP ports that a Service must not take from the hosts
+ * @param addresses the default addresses: the virtual IP or, without one, those of the nodes
+ * @param pool the addresses that a Service may ask for
+ * @param spare the part of the pool that is in the nodes' subnet. Nothing is published in another network unasked
+ * @param reservedPorts the TCP ports that a Service must not take from the hosts at the default addresses
  */
-public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) {
+public record LoadBalancers(List<String> addresses, List<String> pool, List<String> spare, Set<Integer> reservedPorts) {
     private static final String CONDITION = "bowline.io/AddressAssigned";
+    private static final String OTHER_NETWORK = "AssignedInAnotherNetwork"; // a reason of that condition
     private static final Set<Integer> KUBERNETES_PORTS = Set.of(NodeSpec.API_PORT, NodeSpec.KUBELET_PORT, 10256);
     private static final int SSH_PORT = 22;
+
+    /** @param port such as {@code 80/TCP} */
+    private record Slot(List<String> addresses, String port) {}
 
     /**
      * The desired status of a Service.
@@ -49,14 +61,28 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
         }
     }
 
-    /** @param lost the nodes whose addresses are left out */
-    public static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) {
+    /** Creates load balancers without a pool. */
+    public LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) {
+        this(addresses, List.of(), List.of(), reservedPorts);
+    }
+
+    /**
+     * Reads the subnet from this host's interface.
+     *
+     * @param lost the nodes whose addresses are left out
+     */
+    public static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) throws IOException {
         Set<Integer> reserved = new HashSet<>(KUBERNETES_PORTS);
         reserved.add(host.uiPort());
         host.endpoints().forEach(endpoint -> reserved.add(endpoint.port()));
         Optional<String> virtualIp = spec.config().virtualIp();
         if (virtualIp.isPresent()) {
-            return new LoadBalancers(List.of(virtualIp.get()), reserved);
+            List<String> pool = spec.config().addressPool();
+            Optional<Subnet> lan = Lan.of(spec.self().address()).map(Lan::subnet);
+            List<String> spare = pool.stream()
+                    .filter(ip -> lan.isPresent() && lan.get().contains(ip))
+                    .toList();
+            return new LoadBalancers(List.of(virtualIp.get()), pool, spare, reserved);
         }
         reserved.add(SSH_PORT);
         List<String> addresses = spec.nodes().stream()
@@ -90,7 +116,34 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
                 && service.getSpec().getLoadBalancerClass() == null;
     }
 
-    private static List<String> addressesOf(Service service) {
+    /** Returns whether only the nodes with a pod of a Service accept its traffic from outside. */
+    public static boolean isLocal(Service service) {
+        return "Local".equals(service.getSpec().getExternalTrafficPolicy());
+    }
+
+    /** Returns whether a Service has an address outside the nodes' subnet, according to its status. */
+    public static boolean isInAnotherNetwork(Service service) {
+        return hasAddress(service)
+                && service.getStatus().getConditions().stream()
+                        .anyMatch(condition -> condition.getType().equals(CONDITION)
+                                && condition.getReason().equals(OTHER_NETWORK));
+    }
+
+    /** Returns the names of the nodes that have a ready pod of a Service, sorted. */
+    public static List<String> nodesWithPods(Service service, ClusterState state, List<Peer> lost) {
+        Map<String, String> selector = service.getSpec().getSelector();
+        return state.pods().in(service.getMetadata().getNamespace()).stream()
+                .filter(pod -> !selector.isEmpty() && KubernetesObjects.hasLabels(pod, selector))
+                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+                .map(pod -> pod.getSpec().getNodeName())
+                .filter(name -> lost.stream().noneMatch(node -> node.name().equals(name)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the addresses in a Service's status. */
+    public static List<String> addressesOf(Service service) {
         return Stream.ofNullable(service.getStatus())
                 .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
                 .flatMap(balancer -> balancer.getIngress().stream())
@@ -98,48 +151,98 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
                 .toList();
     }
 
-    /** Returns who would have each port, such as {@code 80/TCP}, if there were only these Services. */
-    public Map<String, String> portOwners(Collection<Service> services) {
-        Map<String, String> owners = new HashMap<>();
-        allocate(services, owners);
-        return owners;
+    /** See {@link org.bowline.driver.kubernetes.api.NetworkOffer.Allocator}. */
+    public Map<String, String> conflicts(Collection<Service> services) {
+        Map<String, String> conflicts = new HashMap<>();
+        for (Allocation allocation : allocate(services)) {
+            allocation
+                    .conflict()
+                    .ifPresent(why -> conflicts.put(KubernetesObjects.fullName(allocation.service()), why));
+        }
+        return conflicts;
     }
 
     /** Allocates the ports, first to the Services that have an address, and then to the oldest. */
     List<Allocation> allocate(Collection<Service> services) {
-        return allocate(services, new HashMap<>());
-    }
-
-    private List<Allocation> allocate(Collection<Service> services, Map<String, String> owners) {
-        Comparator<Service> priority = Comparator.comparing(
-                        (Service service) -> addressesOf(service).isEmpty())
-                .thenComparing(service -> service.getMetadata().getCreationTimestamp())
+        Comparator<Service> priority = Comparator.comparing((Service service) -> !keepsItsAddress(service))
+                .thenComparing(
+                        service -> service.getMetadata().getCreationTimestamp(),
+                        Comparator.nullsLast(Comparator.naturalOrder()))
                 .thenComparing(KubernetesObjects::fullName);
-        List<Service> managed = services.stream()
+        Map<Slot, String> owners = new HashMap<>();
+        reservedPorts.forEach(port -> owners.put(new Slot(addresses, port + "/TCP"), "the hosts"));
+        List<Allocation> allocations = new ArrayList<>();
+        for (Service service : services.stream()
                 .filter(LoadBalancers::isManaged)
                 .sorted(priority)
-                .toList();
-        reservedPorts.forEach(port -> owners.put(port + "/TCP", "the hosts"));
-        List<Allocation> allocations = new ArrayList<>();
-        for (Service service : managed) {
-            List<String> ports = service.getSpec().getPorts().stream()
-                    .map(port -> port.getPort() + "/" + port.getProtocol())
-                    .toList();
-            Optional<String> conflict = ports.stream()
-                    .filter(owners::containsKey)
-                    .findFirst()
-                    .map(port -> "Port " + port + " is already used by " + owners.get(port));
-            if (conflict.isEmpty()) {
-                ports.forEach(port -> owners.put(port, "the Service " + KubernetesObjects.fullName(service)));
+                .toList()) {
+            Allocation allocation = allocate(service, owners);
+            if (allocation.conflict().isEmpty()) {
+                slots(service, allocation.addresses())
+                        .forEach(slot -> owners.put(slot, "the Service " + KubernetesObjects.fullName(service)));
             }
-            allocations.add(new Allocation(service, conflict.isEmpty() ? addresses : List.of(), conflict));
+            allocations.add(allocation);
         }
         return allocations;
     }
 
-    void reconcile(ClusterState state, KubernetesClient api) throws IOException {
+    /** A Service that has to move must not displace one that is already at its new address. */
+    private boolean keepsItsAddress(Service service) {
+        return candidates(service).stream().flatMap(List::stream).anyMatch(addressesOf(service)::contains);
+    }
+
+    private Allocation allocate(Service service, Map<Slot, String> owners) {
+        List<List<String>> candidates = candidates(service);
+        if (candidates.isEmpty()) {
+            String why = "The address " + DisplayName.sanitise(requestOf(service), 50)
+                    + " is neither the virtual IP nor in the cluster's address pool";
+            return new Allocation(service, List.of(), Optional.of(why));
+        }
+        for (List<String> candidate : candidates) {
+            if (slots(service, candidate).stream().noneMatch(owners::containsKey)) {
+                return new Allocation(service, candidate, Optional.empty());
+            }
+        }
+        Slot taken = slots(service, candidates.get(0)).stream()
+                .filter(owners::containsKey)
+                .findFirst()
+                .orElseThrow();
+        return new Allocation(
+                service, List.of(), Optional.of("Port " + taken.port() + " is already used by " + owners.get(taken)));
+    }
+
+    /** Returns the alternatives in order of preference. A Service stays at its address while it can. */
+    private List<List<String>> candidates(Service service) {
+        String requested = requestOf(service);
+        if (requested.isEmpty()) {
+            Stream<List<String>> current =
+                    addressesOf(service).stream().filter(spare::contains).map(List::of);
+            return Stream.concat(
+                            Stream.concat(current, Stream.of(addresses)),
+                            spare.stream().map(List::of))
+                    .toList();
+        }
+        if (addresses.contains(requested)) {
+            return List.of(addresses);
+        }
+        return pool.contains(requested) ? List.of(List.of(requested)) : List.of();
+    }
+
+    private static String requestOf(Service service) {
+        return Objects.requireNonNullElse(service.getSpec().getLoadBalancerIP(), "");
+    }
+
+    private static List<Slot> slots(Service service, List<String> addresses) {
+        return service.getSpec().getPorts().stream()
+                .map(port -> new Slot(addresses, port.getPort() + "/" + port.getProtocol()))
+                .toList();
+    }
+
+    /** @param nodes the address of each node by its name */
+    void reconcile(ClusterState state, Map<String, String> nodes, KubernetesClient api) throws IOException {
         List<Attempts.Step> updates = new ArrayList<>();
-        for (Allocation allocation : allocate(state.services().all())) {
+        for (Allocation allocated : allocate(state.services().all())) {
+            Allocation allocation = withoutIdleNodes(allocated, state, nodes);
             if (!allocation.isApplied()) {
                 updates.add(() -> ApiCalls.run(() -> apply(allocation, api)));
             }
@@ -147,7 +250,19 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
         Attempts.runAll(updates);
     }
 
-    private static void apply(Allocation allocation, KubernetesClient api) {
+    /** Without a virtual IP, a Service for local traffic is listed only at the nodes that accept it, if any do. */
+    static Allocation withoutIdleNodes(Allocation allocation, ClusterState state, Map<String, String> nodes) {
+        if (!isLocal(allocation.service())) {
+            return allocation;
+        }
+        List<String> serving = nodesWithPods(allocation.service(), state, List.of()).stream()
+                .map(name -> nodes.getOrDefault(name, ""))
+                .filter(allocation.addresses()::contains)
+                .toList();
+        return serving.isEmpty() ? allocation : new Allocation(allocation.service(), serving, allocation.conflict());
+    }
+
+    private void apply(Allocation allocation, KubernetesClient api) {
         ObjectMeta cached = allocation.service().getMetadata();
         Service live = api.services()
                 .inNamespace(cached.getNamespace())
@@ -157,12 +272,14 @@ public record LoadBalancers(List<String> addresses, Set<Integer> reservedPorts) 
             return; // its ports may have changed; the event starts another round
         }
         boolean assigned = allocation.conflict().isEmpty();
+        boolean otherNetwork = allocation.addresses().stream().anyMatch(ip -> pool.contains(ip) && !spare.contains(ip));
+        String reason = assigned ? "Assigned" : "Unavailable";
         List<Condition> conditions = live.getStatus().getConditions();
         conditions.removeIf(condition -> condition.getType().equals(CONDITION));
         conditions.add(new ConditionBuilder()
                 .withType(CONDITION)
                 .withStatus(assigned ? "True" : "False")
-                .withReason(assigned ? "Assigned" : "PortInUse")
+                .withReason(otherNetwork ? OTHER_NETWORK : reason)
                 .withMessage(allocation.conflict().orElse(""))
                 .withLastTransitionTime(KubernetesObjects.now())
                 .build());

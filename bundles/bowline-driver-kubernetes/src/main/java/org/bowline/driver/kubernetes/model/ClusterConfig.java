@@ -13,11 +13,17 @@ import org.bowline.api.cluster.ClusterParameter;
 /**
  * The parameters of a cluster.
  *
+ * @param addressPool further addresses for load balancers, which the holder of the virtual IP has too
  * @param pods the pod range, of which each node gets a /24
  * @param controlPlaneWorkloads whether ordinary pods are scheduled on control-plane nodes
  */
 public record ClusterConfig(
-        Optional<String> virtualIp, Subnet pods, Subnet services, boolean controlPlaneWorkloads, ComponentFlags flags) {
+        Optional<String> virtualIp,
+        List<String> addressPool,
+        Subnet pods,
+        Subnet services,
+        boolean controlPlaneWorkloads,
+        ComponentFlags flags) {
     static final RefusalType INVALID = RefusalType.of(
             "parameter-invalid", 400, "A cluster parameter is not valid", "Correct the value and try again.");
 
@@ -35,6 +41,14 @@ public record ClusterConfig(
                         "Virtual IP",
                         "An unused address in the hosts' subnet for the Kubernetes API, the Local UI and load balancers."
                                 + " It moves to another control-plane node if a host fails. Optional.",
+                        false,
+                        "",
+                        true),
+                new ClusterParameter(
+                        AddressPool.PARAMETER,
+                        "Address pool",
+                        "More unused addresses for load balancers, such as 192.0.2.10-192.0.2.19. They may be in a second"
+                                + " network of the control-plane nodes. Optional.",
                         false,
                         "",
                         true),
@@ -76,8 +90,18 @@ public record ClusterConfig(
         if (pods.overlaps(services)) {
             throw new RefusedException(INVALID, "The pod range " + pods + " overlaps the service range " + services);
         }
+        List<String> pool = AddressPool.parse(values.getOrDefault(AddressPool.PARAMETER, ""));
+        if (!pool.isEmpty() && virtualIp.isEmpty()) {
+            throw AddressPool.invalid("needs a virtual IP, because it moves between the hosts with that address");
+        }
+        for (String address : pool) {
+            if (virtualIp.equals(Optional.of(address)) || pods.contains(address) || services.contains(address)) {
+                throw AddressPool.invalid(
+                        "has " + address + ", which is the virtual IP or in the pod or service range");
+            }
+        }
         return new ClusterConfig(
-                virtualIp, pods, services, !"false".equals(values.get(WORKLOADS)), ComponentFlags.parse(values));
+                virtualIp, pool, pods, services, !"false".equals(values.get(WORKLOADS)), ComponentFlags.parse(values));
     }
 
     private static Subnet range(Map<String, String> values, String name, int min, int max) throws RefusedException {
@@ -91,6 +115,11 @@ public record ClusterConfig(
                         INVALID,
                         "%s must be a unicast IPv4 network from /%d to /%d, such as 10.200.0.0/16, not '%s'"
                                 .formatted(name, min, max, value)));
+    }
+
+    /** Returns the virtual IP, followed by the pool. */
+    public List<String> floatingAddresses() {
+        return Stream.concat(virtualIp.stream(), addressPool.stream()).toList();
     }
 
     /** Returns a node's part of the pod range. It is outside the range if the cluster has too many nodes. */

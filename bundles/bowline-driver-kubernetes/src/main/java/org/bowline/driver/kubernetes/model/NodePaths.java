@@ -40,6 +40,11 @@ public record NodePaths(Path root) {
         return root.resolve("node");
     }
 
+    /** Returns the directory of the CNI plug-ins. It is not in {@link #RUN}, which often forbids programs. */
+    public Path cni() {
+        return node().resolve("cni");
+    }
+
     /** Returns etcd's data directory. */
     public Path etcd() {
         return node().resolve("etcd");

@@ -25,6 +25,7 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
 
     public static final int API_PORT = 6443;
     public static final int KUBELET_PORT = 10250;
+    public static final int ETCD_PEER_PORT = 2380;
 
     /** Kubernetes' default for {@link #nodeGracePeriod}. */
     public static final Duration DEFAULT_GRACE_PERIOD = Duration.ofSeconds(50);
@@ -107,6 +108,6 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
      * Returns a node's etcd peer URL. It uses the gateway, so that etcd keeps its quorum if all hosts are renumbered.
      */
     public String etcdPeerUrl(Peer node) {
-        return "https://" + config.gateway(node) + ":2380";
+        return "https://" + config.gateway(node) + ":" + ETCD_PEER_PORT;
     }
 }

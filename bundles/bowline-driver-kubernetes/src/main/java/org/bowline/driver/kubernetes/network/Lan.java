@@ -6,9 +6,13 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.bowline.api.identity.IpLiteral;
+import org.bowline.base.net.NetworkCards;
 import org.bowline.driver.kubernetes.model.Subnet;
 
 /**
@@ -33,6 +37,21 @@ public record Lan(String device, Subnet subnet, int mtu) {
                 .map(own ->
                         new Lan(card.getName().split(":")[0], Subnet.of(address, own.getNetworkPrefixLength()), mtu))
                 .findFirst();
+    }
+
+    /** Returns the interface in whose subnet each address is, and omits the addresses for which there is none. */
+    public static Map<String, String> devicesFor(List<String> addresses) throws IOException {
+        Map<String, String> devices = new TreeMap<>();
+        List<Route> routes = addresses.isEmpty() ? List.of() : routes();
+        for (String address : addresses) {
+            routes.stream()
+                    .filter(route ->
+                            route.gateway().equals("0.0.0.0") && route.target().isHostAddress(address))
+                    .filter(route -> NetworkCards.scope(route.device()) != NetworkCards.Scope.INTERNAL)
+                    .max(Comparator.comparingInt(route -> route.target().prefix()))
+                    .ifPresent(route -> devices.put(address, route.device()));
+        }
+        return devices;
     }
 
     /** Returns this host's IPv4 routes, except for default routes and the two halves with which VPNs replace them. */

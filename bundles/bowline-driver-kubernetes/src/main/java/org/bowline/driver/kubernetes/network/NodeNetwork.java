@@ -2,8 +2,12 @@ package org.bowline.driver.kubernetes.network;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.identity.Endpoint;
+import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
@@ -11,15 +15,26 @@ import org.bowline.driver.kubernetes.model.NotReadyException;
 /** Keeps this node's network in line with the hosts that are not {@linkplain LossDetector lost}. Thread-safe. */
 public final class NodeNetwork {
     private final NodeReports reports;
-    private final PodNetwork pods = new PodNetwork();
+    private final Supplier<List<Endpoint>> transports;
+    private final NetworkModules modules;
+    private final PodNetwork pods;
     private final VirtualIp virtualIp;
     private final LossDetector losses;
     private volatile boolean mayUseOtherApi;
 
-    public NodeNetwork(NodeReports reports) {
+    /** @param transports returns the endpoints of all linked hosts, without blocking */
+    public NodeNetwork(
+            NodePaths paths, NodeReports reports, NetworkModules modules, Supplier<List<Endpoint>> transports) {
+        this.modules = modules;
+        this.transports = transports;
+        this.pods = new PodNetwork(paths);
         this.reports = reports;
         this.virtualIp = new VirtualIp(reports);
         this.losses = new LossDetector(reports, HostProbe::silent);
+    }
+
+    public NetworkModules modules() {
+        return modules;
     }
 
     /** Returns the lost nodes. A worker watches only the control-plane nodes. Does not block. */
@@ -53,9 +68,16 @@ public final class NodeNetwork {
                 .findFirst()
                 .orElseThrow(() -> new NotReadyException("No control-plane node has an IPv4 address"));
         List<Peer> forKubelet = spec.isControlPlane() ? kubeletServers(spec, nodes) : servers;
-        pods.update(spec, lan, new ApiServers(addresses(servers), addresses(forKubelet), addresses(lost)));
-        virtualIp.update(spec, lan);
+        ApiServers apiServers = new ApiServers(addresses(servers), addresses(forKubelet), addresses(lost));
+        Map<String, String> poolDevices = Lan.devicesFor(spec.config().addressPool());
+        pods.update(spec, lan, apiServers, transports.get(), poolDevices);
+        virtualIp.update(spec, lan, poolDevices);
         return lan;
+    }
+
+    /** Replaces the detours. They stay in place while the agent is down. Blocks briefly if they have changed. */
+    public synchronized void updateDetours(List<Detour> detours, Lan lan) throws IOException {
+        pods.updateDetours(detours, lan);
     }
 
     /** Sets whether the kubelet of this control-plane node may use other API servers. At first it may not. */
@@ -83,6 +105,7 @@ public final class NodeNetwork {
         losses.reset();
         virtualIp.release();
         pods.remove();
+        modules.removePlugins();
     }
 
     /** Lets another node take the virtual IP. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.Backoff;
 import org.bowline.driver.kubernetes.client.HostPrograms;
@@ -20,6 +21,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.model.Templates;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains the pod bridge, one route to each other node, and the nftables table {@code ip bowline}. All of them keep
@@ -42,32 +44,67 @@ public final class PodNetwork {
     private static final String RESET_API = "tcp dport " + NodeSpec.API_PORT + " reject with tcp reset";
 
     private final Backoff checks = new Backoff(System::nanoTime, CHECK_INTERVAL, CHECK_INTERVAL);
+    private final NodePaths paths;
+    private Forwarding forwarding = new Forwarding(List.of(), List.of(), List.of());
     private String appliedRoutes = "";
     private String appliedRules = "";
+    private @Nullable List<Detour> appliedDetours;
 
-    /** Applies what has changed, and repairs what has been removed, for example by a firewall reload. */
-    void update(NodeSpec spec, Lan lan, ApiServers apiServers) throws IOException {
+    PodNetwork(NodePaths paths) {
+        this.paths = paths;
+    }
+
+    /**
+     * Applies what has changed, and repairs what has been removed, for example by a firewall reload.
+     *
+     * @param transports see {@link FirewallRules}
+     * @param poolDevices see {@link FirewallRules}
+     */
+    void update(
+            NodeSpec spec, Lan lan, ApiServers apiServers, List<Endpoint> transports, Map<String, String> poolDevices)
+            throws IOException {
         String routes = routes(spec, lan);
-        if (checks.isDue()) {
-            checks.pauseFor(CHECK_INTERVAL);
+        boolean check = checks.isDue();
+        if (check) {
+            forwarding = Forwarding.ofHost();
             checkForDamage(spec, routes);
+        }
+        String rules =
+                rules(spec, apiServers) + new FirewallRules(spec, lan, forwarding, transports, poolDevices).text();
+        if (!rules.equals(appliedRules)) {
+            NodePaths.writeConfig("rules.nft", rules);
+            HostPrograms.run("nft", "-f", NodePaths.CONFIG.resolve("rules.nft"));
+            appliedRules = rules;
+        }
+        if (check) { // only now, so that the host is never an open router
+            checks.pauseFor(CHECK_INTERVAL);
+            configureKernel(spec);
         }
         if (!routes.equals(appliedRoutes)) {
             applyRoutes(spec, routes);
             appliedRoutes = routes;
         }
-        String rules = rules(spec, apiServers);
-        if (!rules.equals(appliedRules)) {
-            NodePaths.writeConfig("rules.nft", rules);
-            HostPrograms.run("nft", "-f", NodePaths.CONFIG.resolve("rules.nft"));
-            appliedRules = rules;
+        HostPorts.update(paths, spec.config());
+    }
+
+    /** These rules have a table of their own, so that a kernel without {@code nft_dup_ipv4} loses nothing else. */
+    void updateDetours(List<Detour> detours, Lan lan) throws IOException {
+        if (!detours.equals(appliedDetours)) {
+            String rules =
+                    detours.stream().map(detour -> detour.rule(lan.device())).collect(Collectors.joining("\n"));
+            NodePaths.writeConfig(
+                    "detours.nft", Templates.render("detours.nft", Map.of("device", lan.device(), "detours", rules)));
+            HostPrograms.run("nft", "-f", NodePaths.CONFIG.resolve("detours.nft"));
+            appliedDetours = detours;
         }
     }
 
     private void checkForDamage(NodeSpec spec, String routes) throws IOException {
         if (!HostPrograms.run("nft", "list", "tables").lines().toList().contains("table ip bowline")) {
             NodePaths.writeConfig(RULES_FLUSHED.getFileName().toString(), "");
+            HostPorts.markAsLost();
             appliedRules = "";
+            appliedDetours = null;
         }
         long present = Lan.routes().stream()
                 .filter(route -> route.target().overlaps(spec.config().pods())
@@ -76,15 +113,17 @@ public final class PodNetwork {
         if (present < routes.lines().filter(line -> !line.startsWith("link")).count()) {
             appliedRoutes = "";
         }
+    }
+
+    private static void configureKernel(NodeSpec spec) throws IOException {
         Path bridgeFilter = Path.of("/proc/sys/net/bridge/bridge-nf-call-iptables");
         if (!Files.exists(bridgeFilter)) {
             HostPrograms.run("modprobe", "-a", "overlay", "br_netfilter");
         }
-        for (Path setting : List.of(Path.of("/proc/sys/net/ipv4/ip_forward"), bridgeFilter)) {
-            if (!Files.readAllLines(setting).contains("1")) {
-                Files.writeString(setting, "1");
-            }
+        if (!Files.readAllLines(bridgeFilter).contains("1")) {
+            Files.writeString(bridgeFilter, "1");
         }
+        Forwarding.enable();
         shortenUnansweredConnections();
         allowForwarding(spec);
     }
@@ -146,6 +185,11 @@ public final class PodNetwork {
             // A fixed address keeps the bridge from changing it whenever a pod stops.
             HostPrograms.run("ip", "link", "add", BRIDGE, "address", "02:b0:00:00:00:01", "type", "bridge");
         }
+        // The rules are only for IPv4, so the host must not have a link-local address that pods could reach.
+        Path noIpv6 = Path.of("/proc/sys/net/ipv6/conf", BRIDGE, "disable_ipv6");
+        if (Files.exists(noIpv6)) {
+            Files.writeString(noIpv6, "1");
+        }
         StringBuilder commands = new StringBuilder(routes);
         for (Lan.Route route : Lan.routes()) {
             boolean ofRemovedNode = spec.config().pods().contains(route.target().address(0))
@@ -166,6 +210,9 @@ public final class PodNetwork {
         String api = "ip daddr " + spec.config().apiAddress();
         List<String> targets = apiServers.forKubelet();
         values.put("balanceLocal", api + " tcp dport 443 " + balance(targets));
+        values.put(
+                "balanceForPods",
+                "iifname " + BRIDGE + " " + api + " tcp dport " + NodeSpec.API_PORT + " " + balance(targets));
         List<String> down = spec.controlPlane().stream()
                 .map(Peer::address)
                 .filter(apiServers.lost()::contains)
@@ -174,6 +221,8 @@ public final class PodNetwork {
         values.put("resetLost", down.isEmpty() ? "" : "ip daddr " + set(down) + " " + RESET_API);
         String elsewhere = "ct original " + api + " ip daddr != " + set(targets);
         values.put("resetOthers", spec.isControlPlane() ? elsewhere + " " + RESET_API : "");
+        String ofPods = "iifname %s meta l4proto tcp ct original proto-dst %d ".formatted(BRIDGE, NodeSpec.API_PORT);
+        values.put("resetOthersForPods", spec.isControlPlane() ? ofPods + elsewhere + " " + RESET_API : "");
         values.putAll(virtualIpRules(spec, apiServers.forUsers()));
         return Templates.render("rules.nft", values);
     }
@@ -213,7 +262,9 @@ public final class PodNetwork {
     void remove() throws IOException {
         appliedRoutes = "";
         appliedRules = "";
+        appliedDetours = null;
         checks.reset();
+        Forwarding.restore();
         Path ports = Path.of("/sys/class/net", BRIDGE, "brif");
         if (Files.isDirectory(ports)) {
             // A pod's namespace, and so its veth, outlives the pod while its sockets linger.
@@ -223,7 +274,13 @@ public final class PodNetwork {
             HostPrograms.run("ip", "link", "delete", BRIDGE);
         }
         HostPrograms.run("ip", "route", "flush", "proto", ROUTE_PROTOCOL);
-        for (String table : List.of("ip bowline", "ip bowline-handover", "ip kube-proxy", "ip6 kube-proxy")) {
+        for (String table : List.of(
+                "ip bowline",
+                "ip bowline-handover",
+                "ip bowline-detours",
+                HostPorts.TABLE,
+                "ip kube-proxy",
+                "ip6 kube-proxy")) {
             HostPrograms.run("nft", "add table " + table + "; delete table " + table);
         }
         for (String rule : forwardChain()

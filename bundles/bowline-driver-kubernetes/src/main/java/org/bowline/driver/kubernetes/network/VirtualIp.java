@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -37,7 +39,8 @@ final class VirtualIp {
         this.reports = reports;
     }
 
-    void update(NodeSpec spec, Lan lan) throws IOException {
+    /** @param poolDevices the interface of each address of the pool that this host can serve */
+    void update(NodeSpec spec, Lan lan, Map<String, String> poolDevices) throws IOException {
         Optional<String> desired = spec.config()
                 .virtualIp()
                 .filter(ip -> spec.isControlPlane() && lan.subnet().contains(ip));
@@ -65,6 +68,9 @@ final class VirtualIp {
             announcementsLeft = ANNOUNCEMENTS;
         }
         reports.publishVirtualIp(held ? address : "");
+        if (PoolAddresses.hold(held ? poolDevices : Map.of())) {
+            announcementsLeft = ANNOUNCEMENTS;
+        }
         List<?> now = List.of(
                 election.rivals(),
                 spec.controlPlane().stream().filter(nodes::isReachable).toList());
@@ -74,7 +80,11 @@ final class VirtualIp {
         }
         if (held && announcementsLeft > 0) {
             announcementsLeft--;
-            announce(lan.device());
+            Set<String> devices = new TreeSet<>(poolDevices.values());
+            devices.add(lan.device());
+            for (String device : devices) {
+                announce(device);
+            }
         }
     }
 
@@ -114,8 +124,9 @@ final class VirtualIp {
         return Files.exists(ADDED) ? Optional.of(Files.readString(ADDED)) : Optional.empty();
     }
 
-    /** Removes the virtual IP from this host, if it has it. */
+    /** Removes the virtual IP and the pool from this host, if it has them. */
     void release() throws IOException {
+        PoolAddresses.hold(Map.of());
         Optional<String> address = added();
         Optional<Lan> lan = address.isEmpty() ? Optional.empty() : Lan.of(address.get());
         if (lan.isPresent()) {

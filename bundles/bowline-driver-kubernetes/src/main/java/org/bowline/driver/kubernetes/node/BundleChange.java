@@ -23,6 +23,7 @@ record BundleChange(KubernetesManifest from, KubernetesManifest to) {
         PROGRAMS.forEach(
                 (component, program) -> describe(component, differs(program)).ifPresent(changes::add));
         describe("coredns", !from.dnsImage().equals(to.dnsImage())).ifPresent(changes::add);
+        describe("traefik", !from.ingressImage().equals(to.ingressImage())).ifPresent(changes::add);
         return changes.isEmpty() ? "" : "It changes " + String.join(", ", changes);
     }
 
@@ -39,7 +40,9 @@ record BundleChange(KubernetesManifest from, KubernetesManifest to) {
         return differs ? Optional.of(component + " to another build") : Optional.empty();
     }
 
-    /** Returns a sentence for each change that cannot be undone; see {@link UpgradeRules#problem}. */
+    /**
+     * Returns a sentence for each change that removes something or cannot be undone; see {@link UpgradeRules#problem}.
+     */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (UpgradeRules.minor(to.version()) > UpgradeRules.minor(from.version())) {
@@ -49,6 +52,9 @@ record BundleChange(KubernetesManifest from, KubernetesManifest to) {
         if (UpgradeRules.minor(to.etcdVersion()) > UpgradeRules.minor(from.etcdVersion())) {
             warnings.add("Once all control-plane nodes run etcd %s, it converts its data, and cannot return to %s"
                     .formatted(to.etcdVersion(), from.etcdVersion()));
+        }
+        if (to.ingressImage().isEmpty() && !from.ingressImage().isEmpty()) {
+            warnings.add("The new bundle does not contain Traefik, so Ingresses will no longer be served");
         }
         return warnings;
     }

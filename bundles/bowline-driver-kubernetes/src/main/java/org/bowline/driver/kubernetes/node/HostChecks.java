@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +56,7 @@ public final class HostChecks {
     private static final RefusalType PROGRAM = type(
             "kubernetes-program-missing",
             "A required program is missing",
-            "Install the packages iproute2, nftables and mount.");
+            "Install the packages iproute2, nftables, mount, util-linux, mawk, diffutils and findutils.");
     private static final RefusalType RESOURCES = type(
             "kubernetes-resources", "The host is too small", "Add memory or free disk space, or choose another host.");
     private static final RefusalType CLOCK = type(
@@ -72,6 +73,11 @@ public final class HostChecks {
             "kubernetes-virtual-ip",
             "The virtual IP cannot be used",
             "Choose an unused address in the hosts' subnet, outside the range of any DHCP server.");
+
+    private static final RefusalType POOL = type(
+            "kubernetes-address-pool",
+            "An address of the pool cannot be used",
+            "Choose unused addresses in a network of all control-plane nodes, outside the range of any DHCP server.");
 
     private static final long GIB = 1L << 30;
     private static final long MAX_CLOCK_OFFSET = 30; // seconds; tokens from more than 60 s in the future are rejected
@@ -130,6 +136,10 @@ public final class HostChecks {
                                 .equals(config.virtualIp()))) {
             checkVirtualIp(config.virtualIp().get());
         }
+        List<String> held = current.isEmpty()
+                ? List.of()
+                : ClusterConfig.parse(current.get().parameters()).floatingAddresses();
+        checkPool(config.addressPool(), held);
         if (!config.controlPlaneWorkloads()
                 && planned.nodes().stream().noneMatch(node -> node.role() == NodeRole.WORKER)) {
             warnings.add(
@@ -150,7 +160,8 @@ public final class HostChecks {
     private void checkSystem() throws IOException {
         String user = System.getProperty("user.name");
         require(isRoot(), NOT_ROOT, "The agent runs as %s".formatted(user));
-        for (String program : List.of("ip", "nft", "mount", "umount")) {
+        for (String program :
+                List.of("ip", "nft", "mount", "umount", "flock", "nsenter", "awk", "cmp", "find", "xargs")) {
             require(
                     HostPrograms.find(program).isPresent(),
                     PROGRAM,
@@ -268,10 +279,39 @@ public final class HostChecks {
             require(false, VIRTUAL_IP, "%s is not a host address in the subnet %s".formatted(ip, subnet.get()));
             return;
         }
-        // A firewall may drop the probe, but the machine still answers the ARP request that precedes it.
-        HostPrograms.run("ip", "neighbour", "flush", "to", ip);
-        boolean silent = !HostProbe.silent(List.of(ip)).isEmpty();
-        require(silent && Lan.neighbour(ip).isEmpty(), VIRTUAL_IP, "%s is already in use".formatted(ip));
+        inUse(List.of(ip)).forEach(used -> require(false, VIRTUAL_IP, used + " is already in use"));
+    }
+
+    /** @param held the addresses that the cluster already has */
+    private void checkPool(List<String> pool, List<String> held) throws IOException {
+        if (planned.self().role() != NodeRole.CONTROL_PLANE
+                || !isRoot()
+                || HostPrograms.find("ip").isEmpty()) {
+            return;
+        }
+        Set<String> connected = Lan.devicesFor(pool).keySet();
+        // An upgrade must not be refused because a cable is unplugged.
+        pool.stream()
+                .filter(ip -> !connected.contains(ip) && (planned.replaces().isEmpty() || !held.contains(ip)))
+                .findFirst()
+                .ifPresent(ip -> require(false, POOL, ip + " is not a host address in any network of the host"));
+        inUse(connected.stream().filter(ip -> !held.contains(ip)).toList())
+                .forEach(ip -> require(false, POOL, ip + " is already in use"));
+    }
+
+    /** A firewall may drop the probe, but the machine still answers the ARP request that precedes it. */
+    private static List<String> inUse(List<String> addresses) throws IOException {
+        for (String ip : addresses) {
+            HostPrograms.run("ip", "neighbour", "flush", "to", ip);
+        }
+        Collection<String> silent = addresses.isEmpty() ? List.of() : HostProbe.silent(addresses);
+        List<String> used = new ArrayList<>();
+        for (String ip : addresses) {
+            if (!silent.contains(ip) || Lan.neighbour(ip).isPresent()) {
+                used.add(ip);
+            }
+        }
+        return used;
     }
 
     private static boolean isRoot() {

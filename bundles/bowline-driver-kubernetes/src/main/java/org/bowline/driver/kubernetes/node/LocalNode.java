@@ -159,7 +159,7 @@ public final class LocalNode {
         NodeConfiguration files = NodeConfiguration.of(spec, paths, lan, programs.manifest(), registry);
         CommandLines commands = install(spec, programs, files);
         runtime.prepare();
-        files.write();
+        files.write(network.modules().installPlugins());
         boolean containerd = daemons.get("containerd").run(commands, files.containerd(), runtime::problem);
         credentials.update(spec);
         clients.connect(spec);

@@ -5,13 +5,16 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Templates;
+import org.bowline.driver.kubernetes.network.HostPorts;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.PodNetwork;
 
@@ -67,6 +70,7 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
                                 .count()
                         > 1);
         values.put("nodeGracePeriod", spec.nodeGracePeriod().toSeconds() + "s");
+        values.put("hostPortConditions", HostPorts.conditions(spec.config()));
         values.put("cluster", spec.assignment().cluster());
         values.put("peerUrl", spec.etcdPeerUrl(spec.self()));
         values.put("systemd", ContainerRuntime.hasSystemd());
@@ -84,13 +88,23 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
         return new NodeConfiguration(values, resolvers, containerd, Templates.render("kubelet.yaml", values));
     }
 
-    /** Writes the files that every node needs, if they are missing or differ. */
-    void write() throws IOException {
+    /**
+     * Writes the files that every node needs, if they are missing or differ.
+     *
+     * @param plugins the names of the CNI plug-ins that follow the upstream ones
+     */
+    void write(List<String> plugins) throws IOException {
         NodePaths.writeConfig("resolv.conf", resolvers.resolvConf());
         NodePaths.writeForDns(resolvers.corefile());
         NodePaths.writeConfig("containerd.toml", containerd);
         NodePaths.writeConfig("kubelet.yaml", kubelet);
         NodePaths.writeConfig("registries/_default/hosts.toml", Templates.render("hosts.toml", values));
-        NodePaths.writeConfig("cni/10-bowline.conflist", Templates.render("cni.json", values));
+        Map<String, Object> network = new HashMap<>(values);
+        network.put(
+                "modulePlugins",
+                plugins.stream()
+                        .map(name -> ",\n    {\"type\": \"" + name + "\"}")
+                        .collect(Collectors.joining()));
+        NodePaths.writeConfig("cni/10-bowline.conflist", Templates.render("cni.json", network));
     }
 }

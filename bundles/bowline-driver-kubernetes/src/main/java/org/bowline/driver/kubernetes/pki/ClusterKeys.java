@@ -1,9 +1,13 @@
 package org.bowline.driver.kubernetes.pki;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.util.List;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.bowline.api.cluster.Assignment.Peer;
 
 /**
@@ -38,6 +42,17 @@ public record ClusterKeys(
                 serviceAccounts.getPrivate().getEncoded(),
                 serviceAccounts.getPublic().getEncoded(),
                 encryptionKey);
+    }
+
+    /** Returns 32 bytes that depend on the purpose, and reveal nothing about these keys. */
+    public byte[] derive(String purpose) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(encryptionKey, "HmacSHA256"));
+            return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", e);
+        }
     }
 
     /**

@@ -17,6 +17,7 @@ import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
+import org.bowline.driver.kubernetes.api.NetworkModule;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
@@ -56,14 +57,18 @@ public final class StatusRules {
      *
      * @param cache this node's cached objects; empty if it has none
      * @param overflow the limit of the cache that the objects exceed, if any
+     * @param modules those that are running on this node
      */
     public static KubernetesStatus evaluate(
-            ClusterHosts hosts, Optional<ClusterState> cache, Optional<CacheOverflow> overflow) {
+            ClusterHosts hosts,
+            Optional<ClusterState> cache,
+            Optional<CacheOverflow> overflow,
+            List<NetworkModule> modules) {
         Optional<Reason> apiProblem = whyUnavailable(hosts, cache, overflow);
         Long age = cache.map(state -> state.age().toSeconds()).orElse(null);
         Map<String, HostId> claimHosts = cache.map(StatusRules::claimHosts).orElse(Map.of());
         return new StatusRules(hosts, apiProblem.isEmpty() ? cache : Optional.empty(), claimHosts)
-                .status(apiProblem, age);
+                .status(apiProblem, age, modules);
     }
 
     /** Returns the host to which the volume of each claim ties its pods, sorted by claim. */
@@ -121,7 +126,8 @@ public final class StatusRules {
         return new Reason("The Kubernetes API is unavailable, so the state of the workloads is unknown: " + cause, "");
     }
 
-    private KubernetesStatus status(Optional<Reason> apiProblem, @Nullable Long ageSeconds) {
+    private KubernetesStatus status(
+            Optional<Reason> apiProblem, @Nullable Long ageSeconds, List<NetworkModule> modules) {
         Optional<String> holder =
                 reports.virtualIpHolders(spec).stream().findFirst().map(hosts::hostName);
         List<String> lost = hosts.lost().stream().map(Peer::name).toList();
@@ -133,6 +139,7 @@ public final class StatusRules {
         problems.addAll(networkProblems());
         objects.ifPresent(state -> {
             problems.addAll(detachedClaims());
+            problems.addAll(NetworkRules.problems(hosts, state, modules));
             problems.addAll(WorkloadRules.problems(workloads, state));
         });
 

@@ -86,7 +86,7 @@ public final class WorkloadRules {
             LoadBalancers.conflictOf(service)
                     .ifPresent(conflict -> problems.add(new Reason(
                             "The Service " + KubernetesObjects.fullName(service) + " has no address. " + conflict,
-                            "Choose another port.")));
+                            "Choose another port, or add an address to the cluster's address pool.")));
         }
         return problems;
     }

@@ -19,8 +19,9 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
 data:
+  empty: "# CoreDNS would log a warning at each reload if an import matched no file.\n"
   Corefile: |
-    .:5353 {
+    .:53 {
       errors
       ready
       health {
@@ -35,6 +36,8 @@ data:
       reload 4s
       loadbalance
     }
+    # The ingress module adds the site's domain.
+    import /etc/site/*.server
 ---
 # Each node answers its own pods' queries, so DNS is not affected by the loss of another host.
 apiVersion: v1
@@ -47,9 +50,10 @@ spec:
   clusterIP: ${dnsAddress}
   internalTrafficPolicy: Local
   selector: {k8s-app: kube-dns}
+  # The pods listen on port 53 too, because NetworkPolicies name the pod's port.
   ports:
-    - {name: dns, port: 53, targetPort: 5353, protocol: UDP}
-    - {name: dns-tcp, port: 53, targetPort: 5353, protocol: TCP}
+    - {name: dns, port: 53, protocol: UDP}
+    - {name: dns-tcp, port: 53, protocol: TCP}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -93,6 +97,33 @@ spec:
           volumeMounts:
             - {name: config, mountPath: /etc/coredns}
             - {name: node, mountPath: /etc/node, readOnly: true}
+            - {name: site, mountPath: /etc/site}
       volumes:
+        - name: site
+          projected:
+            sources:
+              - configMap: {name: coredns, items: [{key: empty, path: empty.server}]}
+              - configMap: {name: coredns-site, optional: true}
         - {name: config, configMap: {name: coredns}}
         - {name: node, hostPath: {path: ${dnsDirectory}, type: Directory}}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: reserved-host-ports.bowline.io}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+  matchConditions:
+    - {name: pod-network, expression: "!object.spec.?hostNetwork.orValue(false)"}
+  validations:
+    - expression: >-
+        (object.spec.containers + object.spec.?initContainers.orValue([])).all(container,
+          container.?ports.orValue([]).all(port, !(port.?hostPort.orValue(0) in ${reservedPorts})))
+      message: "The hosts use the ports ${reservedPorts}. Choose another hostPort."
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: reserved-host-ports.bowline.io}
+spec:
+  policyName: reserved-host-ports.bowline.io
+  validationActions: [Deny]

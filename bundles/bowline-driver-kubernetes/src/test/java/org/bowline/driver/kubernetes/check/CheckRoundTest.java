@@ -24,6 +24,7 @@ import org.bowline.driver.kubernetes.check.Finding.Owner;
 import org.bowline.driver.kubernetes.model.CheckReport.Check;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
+import org.bowline.driver.kubernetes.model.TestNodes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,6 +65,11 @@ class CheckRoundTest implements Probes {
             results.add(!unlucky && !broken.contains((viaLan ? "lan " : "") + text(target)));
         }
         return results;
+    }
+
+    @Override
+    public boolean isConnected(String address) {
+        return !broken.contains(address);
     }
 
     @Override
@@ -118,7 +124,7 @@ class CheckRoundTest implements Probes {
         assertFailure(Check.DNS, Owner.PROXY, "host-b", "-A FORWARD -j REJECT");
         assertThat(run(SECOND)).containsOnlyKeys(Check.DNS);
 
-        broken.add("127.0.0.1:5353");
+        broken.add("127.0.0.1:53");
         assertFailure(Check.DNS, Owner.NODE, "CoreDNS is not ready");
 
         broken.add("pod");
@@ -135,7 +141,7 @@ class CheckRoundTest implements Probes {
 
     @Test
     void anotherNodeIsCheckedOnlyWhileItsOwnPodsWork() throws IOException {
-        broken.add("10.244.2.2:5353");
+        broken.add("10.244.2.2:53");
         firewall = Firewall.parse("", """
                 table ip kube-proxy {
                 type filter hook forward priority -110; policy accept;
@@ -148,7 +154,7 @@ class CheckRoundTest implements Probes {
 
         assertThat(run(SECOND)).containsEntry(Check.POD_NETWORK, Finding.PASSED);
 
-        broken.addAll(List.of("10.244.0.2:5353", "10.244.3.2:5353"));
+        broken.addAll(List.of("10.244.0.2:53", "10.244.3.2:53"));
         assertFailure(Check.POD_NETWORK, Owner.NODE, "host-d");
     }
 
@@ -223,5 +229,14 @@ class CheckRoundTest implements Probes {
         ports.clear();
 
         assertFailure(Check.PUBLISHED_PORTS, Owner.OTHER, "shop/web", "target port");
+    }
+
+    @Test
+    void theHolderReportsAnAddressOfThePoolThatItCannotServe() throws IOException {
+        cluster.parameters.put("address-pool", "198.51.100.5");
+        cluster.reports(SECOND).publishVirtualIp(TestNodes.VIRTUAL_IP);
+        broken.add("198.51.100.5");
+
+        assertFailure(Check.VIRTUAL_IP, Owner.OTHER, "198.51.100.5");
     }
 }

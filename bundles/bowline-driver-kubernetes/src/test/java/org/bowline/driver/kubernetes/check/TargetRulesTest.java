@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,7 +52,8 @@ class TargetRulesTest {
     private List<PublishedService> services(Pod... pods) {
         List<HasMetadata> objects = new ArrayList<>(List.of(pods));
         objects.add(service);
-        return TargetRules.select(ClusterState.of(objects), List.of(WORKER)).services();
+        return TargetRules.select(ClusterState.of(objects), List.of(WORKER), List.of())
+                .services();
     }
 
     @Test
@@ -86,7 +89,6 @@ class TargetRulesTest {
         return Stream.of(
                 service -> service.getMetadata().getAnnotations().put(TargetRules.ANNOTATION, "false"),
                 service -> service.getSpec().setType("ClusterIP"),
-                service -> service.getSpec().setExternalTrafficPolicy("Local"),
                 service -> service.getSpec().setLoadBalancerSourceRanges(List.of("192.0.2.0/24")),
                 service -> service.getSpec().getSelector().clear(),
                 service -> service.getSpec().getPorts().get(0).setProtocol("UDP"));
@@ -98,5 +100,19 @@ class TargetRulesTest {
         change.accept(service);
 
         assertThat(services(pod("web", 1, FIRST))).isEmpty();
+    }
+
+    @Test
+    void aServiceWhosePodsAreIsolatedIsNotChecked() {
+        NetworkPolicy policy = new NetworkPolicyBuilder()
+                .withMetadata(TestObjects.named("closed"))
+                .withNewSpec()
+                .withPolicyTypes("Ingress")
+                .endSpec()
+                .build();
+
+        assertThat(TargetRules.select(ClusterState.of(service, pod("web", 1, FIRST), policy), List.of(), List.of())
+                        .services())
+                .isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package org.bowline.driver.kubernetes.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
@@ -11,9 +12,11 @@ import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.content.ContentUser;
@@ -61,7 +65,7 @@ class ClusterControllerApiIT {
     private final TestCluster cluster = new TestCluster();
     private final Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
     private final Addons addons =
-            new Addons(kubectl, bundle -> "coredns:" + bundle.hex().charAt(0));
+            new Addons(kubectl, bundle -> "coredns:" + bundle.hex().charAt(0), () -> Set.of(22, 6443));
     private final ImagesInUse imagesInUse = new ImagesInUse(
             cluster.group,
             TestServices.proxy(
@@ -97,10 +101,13 @@ class ClusterControllerApiIT {
     @Test
     void aFailedStepIsNotRepeatedForEveryEvent() throws IOException {
         AtomicInteger applied = new AtomicInteger();
-        Addons broken = new Addons(kubectl, bundle -> {
-            applied.incrementAndGet();
-            throw new IOException("the bundle is missing");
-        });
+        Addons broken = new Addons(
+                kubectl,
+                bundle -> {
+                    applied.incrementAndGet();
+                    throw new IOException("the bundle is missing");
+                },
+                () -> Set.of(22, 6443));
         var failing = new ClusterController(broken, imagesInUse, TestHost.linkable("a", root));
         NodeSpec spec = cluster.spec(FIRST);
 
@@ -140,9 +147,12 @@ class ClusterControllerApiIT {
 
     @Test
     void aFailingStepDoesNotBlockTheOthers() throws IOException {
-        Addons broken = new Addons(kubectl, bundle -> {
-            throw new IOException("the bundle is missing");
-        });
+        Addons broken = new Addons(
+                kubectl,
+                bundle -> {
+                    throw new IOException("the bundle is missing");
+                },
+                () -> Set.of(22, 6443));
         Service web = create(TestObjects.loadBalancer("web", 2020, 80));
         ClusterState state = ClusterState.of(web);
 
@@ -230,14 +240,14 @@ class ClusterControllerApiIT {
         LoadBalancers balancers = new LoadBalancers(List.of(TestNodes.VIRTUAL_IP), Set.of());
         Service first = create(TestObjects.loadBalancer("first", 2020, 80));
         Service second = create(TestObjects.loadBalancer("second", 2020, 80));
-        balancers.reconcile(ClusterState.of(first, second), api);
+        balancers.reconcile(ClusterState.of(first, second), Map.of(), api);
         assertThat(LoadBalancers.conflictOf(live(second)).orElseThrow()).contains("default/first");
 
         api.resource(first).delete();
-        balancers.reconcile(ClusterState.of(second), api);
+        balancers.reconcile(ClusterState.of(second), Map.of(), api);
         assertThat(live(second).getStatus().getLoadBalancer().getIngress()).isEmpty();
 
-        balancers.reconcile(ClusterState.of(live(second)), api);
+        balancers.reconcile(ClusterState.of(live(second)), Map.of(), api);
         assertThat(LoadBalancers.conflictOf(live(second))).isEmpty();
         assertThat(live(second).getStatus().getLoadBalancer().getIngress()).hasSize(1);
     }
@@ -246,7 +256,7 @@ class ClusterControllerApiIT {
     void aLostHostGetsNoTraffic() throws IOException {
         cluster.parameters.remove("virtual-ip");
         Service web = create(TestObjects.loadBalancer("web", 2020, 80));
-        new LoadBalancers(List.of(WORKER.address()), Set.of()).reconcile(ClusterState.of(web), api);
+        new LoadBalancers(List.of(WORKER.address()), Set.of()).reconcile(ClusterState.of(web), Map.of(), api);
         ClusterState state = ClusterState.of(live(web));
 
         assertThat(controller.reconcile(cluster.spec(FIRST), List.of(WORKER), state, api))
@@ -259,7 +269,8 @@ class ClusterControllerApiIT {
 
     @Test
     void anUpgradeOfTheAddOnsThatFailsIsRepeated() {
-        Addons failing = new Addons(new Kubectl(Path.of("/bin/false"), SERVER.kubeconfig()), bundle -> "coredns:2");
+        Addons failing = new Addons(
+                new Kubectl(Path.of("/bin/false"), SERVER.kubeconfig()), bundle -> "coredns:2", () -> Set.of(22, 6443));
         ClusterState installed = ClusterState.of(new DaemonSetBuilder()
                 .withNewMetadata()
                 .withNamespace("kube-system")
@@ -299,5 +310,27 @@ class ClusterControllerApiIT {
         assertThat(cluster.group.view().revision()).isEqualTo(revision);
         imagesInUse.update(TestCluster.ID, ClusterState.of());
         assertThat(imagesInUse.needs()).isEqualTo(none);
+    }
+
+    @Test
+    void aPodCannotTakeAPortOfTheHostsUnlessItUsesTheirNetwork() throws IOException {
+        addons.reconcile(cluster.spec(FIRST), ClusterState.of());
+        Pod pod = TestObjects.pod("ssh", FIRST, "example.com/app:1");
+        pod.getSpec()
+                .getContainers()
+                .get(0)
+                .getPorts()
+                .add(new ContainerPortBuilder()
+                        .withContainerPort(22)
+                        .withHostPort(22)
+                        .build());
+
+        Awaitility.await()
+                .untilAsserted(() -> assertThatThrownBy(
+                                () -> api.resource(pod).dryRun().create())
+                        .hasMessageContaining("hostPort"));
+
+        pod.getSpec().setHostNetwork(true);
+        assertThat(api.resource(pod).dryRun().create()).isNotNull();
     }
 }

@@ -7,9 +7,11 @@ import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceStatusBuilder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -18,11 +20,14 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 
 class LoadBalancersTest {
     private static final String ADDRESS = "192.0.2.100";
+    private static final String SPARE = "192.0.2.101";
+    private static final String PLANT = "198.51.100.1";
 
     private final Service older = TestObjects.loadBalancer("older", 2020, 80);
     private final Service newer = TestObjects.loadBalancer("newer", 2021, 443, 80);
@@ -116,5 +121,78 @@ class LoadBalancersTest {
         assertThat(LoadBalancers.of(cluster.spec(FIRST), List.of(), TestHost.linkableFacts("a"))
                         .addresses())
                 .containsExactly(FIRST.address());
+    }
+
+    private static Map<String, List<String>> allocateWithPool(Service... services) {
+        return new LoadBalancers(List.of(ADDRESS), List.of(PLANT, SPARE), List.of(SPARE), Set.of())
+                .allocate(List.of(services)).stream()
+                        .collect(Collectors.toMap(
+                                one -> one.service().getMetadata().getName(), LoadBalancers.Allocation::addresses));
+    }
+
+    @Test
+    void aTakenPortIsFoundInThePoolButNotInAnotherNetwork() {
+        assertThat(allocateWithPool(older, newer, TestObjects.loadBalancer("third", 2022, 80)))
+                .isEqualTo(Map.of("older", List.of(ADDRESS), "newer", List.of(SPARE), "third", List.of()));
+    }
+
+    @Test
+    void aServiceGetsTheAddressThatItAsksForOnlyFromThePool() {
+        older.getSpec().setLoadBalancerIP(PLANT);
+        newer.getSpec().setLoadBalancerIP("192.0.2.1");
+
+        assertThat(allocateWithPool(older, newer)).isEqualTo(Map.of("older", List.of(PLANT), "newer", List.of()));
+    }
+
+    @Test
+    void aServiceStaysAtItsAddressOfThePool() {
+        Service serving = newer.edit()
+                .withNewStatus()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(SPARE)
+                .endIngress()
+                .endLoadBalancer()
+                .endStatus()
+                .build();
+        assertThat(allocateWithPool(serving)).containsEntry("newer", List.of(SPARE));
+
+        older.getSpec().setLoadBalancerIP(SPARE);
+        assertThat(allocateWithPool(older, serving)).isEqualTo(Map.of("older", List.of(), "newer", List.of(SPARE)));
+    }
+
+    @Test
+    void withoutAVirtualIpALocalServiceListsOnlyTheNodesWithItsPods() {
+        older.getSpec().setExternalTrafficPolicy("Local");
+        older.getSpec().setSelector(Map.of("app", "web"));
+        var everywhere =
+                new LoadBalancers.Allocation(older, List.of(FIRST.address(), WORKER.address()), Optional.empty());
+
+        assertThat(LoadBalancers.withoutIdleNodes(
+                                everywhere,
+                                ClusterState.of(TestObjects.replica("web", 1, WORKER)),
+                                Map.of(FIRST.name(), FIRST.address(), WORKER.name(), WORKER.address()))
+                        .addresses())
+                .containsExactly(WORKER.address());
+    }
+
+    @Test
+    void aServiceThatLosesItsAddressDisplacesNoOther() {
+        older.setStatus(new ServiceStatusBuilder()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(SPARE)
+                .endIngress()
+                .endLoadBalancer()
+                .build());
+        newer.setStatus(new ServiceStatusBuilder()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(ADDRESS)
+                .endIngress()
+                .endLoadBalancer()
+                .build());
+
+        assertThat(allocate(older, newer)).containsEntry("newer", ADDRESS);
     }
 }

@@ -24,6 +24,7 @@ class ClusterConfigTest {
         assertThat(config)
                 .isEqualTo(new ClusterConfig(
                         Optional.empty(),
+                        List.of(),
                         Subnet.of("172.28.0.0", 16),
                         Subnet.of("172.29.0.0", 16),
                         true,
@@ -59,5 +60,31 @@ class ClusterConfigTest {
                 .isInstanceOfSatisfying(
                         RefusedException.class,
                         e -> assertThat(e.refusal().code()).isEqualTo("parameter-invalid"));
+    }
+
+    private static ClusterConfig withPool(String pool) throws RefusedException {
+        Map<String, String> values = new HashMap<>(TestNodes.PARAMETERS);
+        values.put("address-pool", pool);
+        return ClusterConfig.parse(values);
+    }
+
+    @Test
+    void thePoolListsAddressesAndRanges() throws Exception {
+        assertThat(withPool("192.0.2.255-192.0.3.0, 198.51.100.1 192.0.3.0").addressPool())
+                .containsExactly("192.0.2.255", "192.0.3.0", "198.51.100.1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.0/28, IPv4",
+        "192.0.2.9-192.0.2.1, ends before",
+        "0.0.0.0-255.255.255.255, at most",
+        "192.0.2.100, virtual IP",
+        "10.96.3.3, range"
+    })
+    void anInvalidPoolIsRefused(String pool, String cause) {
+        assertThatThrownBy(() -> withPool(pool))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining(cause);
     }
 }

@@ -6,9 +6,11 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.VIRTUAL_IP;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
@@ -57,10 +59,16 @@ class PodNetworkTest {
     }
 
     @Test
+    void aPodReturnsToTheApiServerOfItsNodeWhenThatWorks() throws Exception {
+        assertThat(rules(TestNodes.spec(FIRST), List.of(FIRST.address()), Set.of()))
+                .containsPattern("iifname cni-bowline .* daddr 10.96.0.1 ip daddr != \\{ 192.0.2.1 } .* reject");
+    }
+
+    @Test
     void theVirtualIpIsForwardedOnlyWhileTheLocalApiServerIsDown() throws Exception {
         NodeSpec spec = TestNodes.spec(FIRST);
 
-        assertThat(rules(spec, BOTH, Set.of())).doesNotContain("tcp dport 6443 dnat");
+        assertThat(rules(spec, BOTH, Set.of())).doesNotContain(VIRTUAL_IP + " tcp dport 6443 dnat");
         assertThat(rules(spec, List.of(SECOND.address()), Set.of()))
                 .containsPattern("daddr 192.0.2.100 tcp dport 6443 dnat .* mod 1 .*192.0.2.2");
     }
@@ -79,7 +87,9 @@ class PodNetworkTest {
         TestCluster cluster = new TestCluster();
         NodeSpec spec = cluster.spec(FIRST);
         NodeReports reports = cluster.reports(FIRST);
-        NodeNetwork network = new NodeNetwork(reports);
+        NodePaths paths = new NodePaths(Path.of("unused"));
+        NodeNetwork network =
+                new NodeNetwork(paths, reports, new NetworkModules(paths, name -> true, () -> 0), List::of);
         network.allowOtherApi(true);
         reports.publishRecovery(7);
         cluster.reports(SECOND).publishRecovery(8);

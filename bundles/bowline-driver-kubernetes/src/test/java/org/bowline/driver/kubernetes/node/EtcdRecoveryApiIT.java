@@ -85,7 +85,13 @@ class EtcdRecoveryApiIT {
             files.put("etcdutl", files.get("etcd"));
         }
         var manifest = new KubernetesManifest(
-                older.version(), "amd64", Map.of("etcd", "3.5.9"), files, "registry.k8s.io/pause:1", older.dnsImage());
+                older.version(),
+                "amd64",
+                Map.of("etcd", "3.5.9"),
+                files,
+                "registry.k8s.io/pause:1",
+                older.dnsImage(),
+                "");
         Peers none = TestServices.proxy(Peers.class, (self, method, arguments) -> {
             throw new AssertionError("the seed needs no other node");
         });

@@ -30,7 +30,8 @@ class HostChecksTest {
                 Map.of("etcd", "3.5.9"),
                 KubernetesManifest.REQUIRED.stream().collect(Collectors.toMap(name -> name, name -> program)),
                 "registry.k8s.io/pause:1",
-                "registry.k8s.io/coredns:1");
+                "registry.k8s.io/coredns:1",
+                "");
         TestTar tar = new TestTar().file(KubernetesManifest.FILE, manifest.toJson());
         KubernetesManifest.REQUIRED.forEach(name -> tar.file(KubernetesManifest.BIN + name, new byte[1]));
         return tar.file("oci-layout", new byte[1])

@@ -28,7 +28,8 @@ class UpgradeRulesTest {
                 Map.of("etcd", etcd),
                 KubernetesManifest.REQUIRED.stream().collect(Collectors.toMap(name -> name, name -> program)),
                 "registry.k8s.io/pause:1",
-                "registry.k8s.io/coredns:1");
+                "registry.k8s.io/coredns:1",
+                "");
     }
 
     @ParameterizedTest
@@ -110,7 +111,7 @@ class UpgradeRulesTest {
         Map<String, KubernetesManifest.Program> programs = new HashMap<>(from.programs());
         programs.put("containerd", new KubernetesManifest.Program(2, "1".repeat(64)));
         KubernetesManifest to = new KubernetesManifest(
-                "1.34.3", "amd64", Map.of("etcd", "3.5.16"), programs, from.pauseImage(), from.dnsImage());
+                "1.34.3", "amd64", Map.of("etcd", "3.5.16"), programs, from.pauseImage(), from.dnsImage(), "");
 
         assertThat(new BundleChange(from, to).components())
                 .isEqualTo("It changes containerd to another build, etcd from 3.4.23 to 3.5.16");

@@ -32,7 +32,7 @@ class NetworkStatusTest {
         ClusterState state = ClusterState.of(cluster.nodes.stream()
                 .map(node -> TestObjects.node(node, "True"))
                 .toList());
-        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty())
+        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty(), List.of())
                 .summary();
     }
 

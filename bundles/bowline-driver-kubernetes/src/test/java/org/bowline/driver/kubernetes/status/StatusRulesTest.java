@@ -47,7 +47,7 @@ class StatusRulesTest {
     private KubernetesStatus status(Duration age) throws IOException {
         ClusterState state =
                 ClusterState.of(objects.toArray(HasMetadata[]::new)).withAge(age);
-        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty());
+        return StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.of(state), Optional.empty(), List.of());
     }
 
     private KubernetesStatus status() throws IOException {
@@ -70,7 +70,7 @@ class StatusRulesTest {
     @Test
     void aCacheOverItsLimitIsReportedWithTheRemedy() throws IOException {
         KubernetesStatus status = StatusRules.evaluate(
-                cluster.seenFrom(FIRST), Optional.empty(), Optional.of(new CacheOverflow("too many pods")));
+                cluster.seenFrom(FIRST), Optional.empty(), Optional.of(new CacheOverflow("too many pods")), List.of());
 
         assertThat(status.health()).isEqualTo(ClusterHealth.State.DOWN);
         assertThat(status.problems().get(0).detail()).contains("size limit", "too many pods");
@@ -113,7 +113,7 @@ class StatusRulesTest {
     @Test
     void aNodeWithoutACacheIsNotHealthy() throws IOException {
         for (Peer self : List.of(FIRST, WORKER)) {
-            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), Optional.empty())
+            assertThat(StatusRules.evaluate(cluster.seenFrom(self), Optional.empty(), Optional.empty(), List.of())
                             .health())
                     .isEqualTo(ClusterHealth.State.DOWN);
         }
@@ -297,7 +297,8 @@ class StatusRulesTest {
     void aWorkerDoesNotClaimThatAnUnreachableHostResponds() throws IOException {
         cluster.stopAgent(SECOND);
 
-        KubernetesStatus status = StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), Optional.empty());
+        KubernetesStatus status =
+                StatusRules.evaluate(cluster.seenFrom(WORKER), Optional.empty(), Optional.empty(), List.of());
 
         assertThat(status.problems().get(0).detail()).isEqualTo("host-b is unreachable");
         assertThat(status.api()).isEmpty();

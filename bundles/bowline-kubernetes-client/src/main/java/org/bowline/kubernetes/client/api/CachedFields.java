@@ -43,6 +43,7 @@ final class CachedFields {
     private static PodSpec summary(PodSpec full) {
         PodSpec spec = new PodSpec();
         spec.setNodeName(full.getNodeName());
+        spec.setHostNetwork(full.getHostNetwork());
         spec.setContainers(full.getContainers());
         spec.setInitContainers(full.getInitContainers());
         spec.setEphemeralContainers(full.getEphemeralContainers());

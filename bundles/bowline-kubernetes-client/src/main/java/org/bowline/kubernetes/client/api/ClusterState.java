@@ -11,6 +11,9 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,7 +28,8 @@ import java.util.Objects;
  *
  * <p>The objects are incomplete, so patch them instead of writing them back. They lack their managed fields, kubectl's
  * last applied configuration, and annotations of more than 1024 characters. Workloads lack their pod template. A pod's
- * spec has only its node, its claims, and the names, images and ports of its containers.
+ * spec has only its node, whether it uses the host's network, its claims, and the names, images and ports of its
+ * containers.
  *
  * <p>Immutable and thread-safe. No method blocks.
  */
@@ -45,6 +49,9 @@ public final class ClusterState {
             CachedKind.all(Deployment.class),
             CachedKind.all(StatefulSet.class),
             CachedKind.all(DaemonSet.class),
+            CachedKind.all(NetworkPolicy.class),
+            CachedKind.all(Ingress.class),
+            CachedKind.all(IngressClass.class),
             CachedKind.SECRETS);
 
     private final Map<Class<?>, ObjectIndex<?>> indexes;
@@ -128,6 +135,18 @@ public final class ClusterState {
 
     public ObjectIndex<DaemonSet> daemonSets() {
         return index(DaemonSet.class);
+    }
+
+    public ObjectIndex<NetworkPolicy> networkPolicies() {
+        return index(NetworkPolicy.class);
+    }
+
+    public ObjectIndex<Ingress> ingresses() {
+        return index(Ingress.class);
+    }
+
+    public ObjectIndex<IngressClass> ingressClasses() {
+        return index(IngressClass.class);
     }
 
     /** Returns the metadata of the Secrets whose label {@code owner} is {@code helm} or {@code bowline}. */
