@@ -8,13 +8,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +59,7 @@ import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.NetworkOffer;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.MemoryAudit;
@@ -203,16 +202,12 @@ public abstract class ModuleFixture {
                 yield stale ? server.state().withAge(ClusterState.MAX_AGE) : server.state();
             }
             case "watch" -> server.watch((Runnable) arguments[0]);
-            case "loadBalancerPorts" -> new LoadBalancers(List.of(), Set.of()).portOwners(services(arguments[0]));
+            case "network" -> new NetworkOffer(new LoadBalancers(List.of(), Set.of())::conflicts, Set.of(22), true);
             case "helm" -> TestApiServer.program("helm");
             case "kubeconfig" -> kubeconfig;
             case "nodes" -> Stream.concat(Stream.of(self), otherNodes.stream()).toList();
             default -> throw new UnsupportedOperationException(method.getName());
         });
-    }
-
-    private static List<Service> services(Object argument) {
-        return ((Collection<?>) argument).stream().map(Service.class::cast).toList();
     }
 
     protected void enableSnapshots() {

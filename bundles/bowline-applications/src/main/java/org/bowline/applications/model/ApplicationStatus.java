@@ -21,7 +21,7 @@ import org.bowline.api.Reason;
  * @param operation the id of the running operation under {@code /operations}; empty if there is none
  * @param activity a description of that operation, such as "Upgrading to 1.2.0"
  * @param lastFailure why the most recent operation failed; empty if it succeeded
- * @param links the URLs of the application's Services
+ * @param links the URLs of the application's Ingresses, and then of its Services
  */
 public record ApplicationStatus(
         String id,

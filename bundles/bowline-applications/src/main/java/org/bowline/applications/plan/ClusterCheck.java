@@ -1,6 +1,5 @@
 package org.bowline.applications.plan;
 
-import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -139,19 +138,9 @@ public final class ClusterCheck {
     /** Adds to the plan what the next revision needs and the cluster lacks. */
     void checkRequirements(PlanBuilder plan, Rendered next) throws IOException {
         ClusterState state = kubernetes.state();
-        List<Service> others = state.services().all().stream()
-                .filter(service ->
-                        !declares(next, service) && !declares(plan.from().rendered(), service))
-                .toList();
         ServerObjects server = new ServerObjects(kubernetes.api());
-        new RequirementCheck(state, server::exists, kubernetes.loadBalancerPorts(others)).check(plan, next);
-    }
-
-    private static boolean declares(Rendered chart, Service service) {
-        return chart.declares(new ObjectKey(
-                "Service",
-                service.getMetadata().getNamespace(),
-                service.getMetadata().getName()));
+        new RequirementCheck(state, server::exists).check(plan, next);
+        new NetworkCheck(plan, next, state, kubernetes.network()).run();
     }
 
     private static IOException refusal(HelmException failure) {

@@ -20,7 +20,6 @@ import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.base.application.Requirement;
-import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
@@ -32,8 +31,7 @@ final class RequirementCheck {
     private static final int MAX_FINDINGS = 20;
 
     /** Helm would wait for these until its timeout. */
-    private static final Set<Requirement.Type> FATAL =
-            Set.of(Requirement.Type.STORAGE_CLASS, Requirement.Type.LOAD_BALANCER_PORT);
+    private static final Set<Requirement.Type> FATAL = Set.of(Requirement.Type.STORAGE_CLASS);
 
     private record Need(Resource resource, Requirement requirement) {
         String describe(Shortfall shortfall) {
@@ -57,13 +55,10 @@ final class RequirementCheck {
 
     private final ClusterState cluster;
     private final Lookup objects;
-    private final Map<String, String> portOwners;
 
-    /** @param portOwners see {@link KubernetesAccess#loadBalancerPorts}; without the application's own Services */
-    RequirementCheck(ClusterState cluster, Lookup objects, Map<String, String> portOwners) {
+    RequirementCheck(ClusterState cluster, Lookup objects) {
         this.cluster = cluster;
         this.objects = objects;
-        this.portOwners = new HashMap<>(portOwners);
     }
 
     /** Blocks as the lookup does. */
@@ -92,7 +87,7 @@ final class RequirementCheck {
         }
     }
 
-    /** Returns what the chart does not provide itself, once for each namespace. Each Service needs its own ports. */
+    /** Returns what the chart does not provide itself, once for each namespace. */
     private static List<Need> needs(Rendered chart, Action action) {
         Map<String, Set<String>> names = chart.resources().stream()
                 .collect(Collectors.groupingBy(Resource::kind, Collectors.mapping(Resource::name, Collectors.toSet())));
@@ -105,8 +100,7 @@ final class RequirementCheck {
             Set<Requirement> inNamespace = seen.computeIfAbsent(resource.namespace(), key -> new HashSet<>());
             for (Requirement requirement : resource.requirements()) {
                 boolean first = inNamespace.add(requirement);
-                if ((first || requirement.type() == Requirement.Type.LOAD_BALANCER_PORT)
-                        && !requirement.isMetBy(names)) {
+                if (first && !requirement.isMetBy(names)) {
                     needs.add(new Need(resource, requirement));
                 }
             }
@@ -118,7 +112,6 @@ final class RequirementCheck {
         String value = requirement.value();
         return switch (requirement.type()) {
             case STORAGE_CLASS -> storageClass(value);
-            case LOAD_BALANCER_PORT -> takePort(resource, value);
             case INGRESS_CLASS ->
                 Shortfall.unless(exists(resource, requirement), "which the cluster lacks, so it gets no traffic");
             case METRICS ->
@@ -136,7 +129,8 @@ final class RequirementCheck {
                         "but the cluster has " + cluster.nodes().all().size());
             case LOAD_BALANCER_CLASS -> Shortfall.unless(false, "which Bowline does not provide");
             case VOLUME_FEATURE -> Shortfall.unless(false, "which Bowline's local volumes do not");
-            case HOST_PORT, NETWORK_POLICY -> Shortfall.unless(false, "but Bowline's network ignores it");
+            case LOAD_BALANCER_PORT, LOAD_BALANCER_ADDRESS, INGRESS_ROUTE, HOST_PORT, NETWORK_POLICY ->
+                Optional.empty(); // see NetworkCheck
         };
     }
 
@@ -154,11 +148,6 @@ final class RequirementCheck {
             return Optional.empty();
         }
         return Optional.of(new Shortfall("which the cluster lacks. Leave the class unset to get a local volume"));
-    }
-
-    private Optional<Shortfall> takePort(Resource service, String port) {
-        String owner = portOwners.putIfAbsent(port, "the chart's Service " + service.name());
-        return Optional.ofNullable(owner).map(other -> new Shortfall("which is already used by " + other));
     }
 
     private boolean anyNode(Predicate<Node> suitable) {

@@ -133,7 +133,7 @@ public final class ShowCommands {
             } else if (!status.lastFailure().isEmpty()) {
                 out.line("The last operation failed: %s.", status.lastFailure());
             }
-            status.links().forEach(link -> out.line("Service %s: %s", link.service(), link.url()));
+            status.links().forEach(link -> out.line("URL of %s: %s", link.service(), link.url()));
             status.volumes()
                     .forEach(one -> out.line(
                             "Volume %s: %s on %s",

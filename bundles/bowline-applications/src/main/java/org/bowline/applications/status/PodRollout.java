@@ -55,6 +55,7 @@ public final class PodRollout {
                         .forEach(cause -> pending.add(cause.reason()));
             }
         }
+        PublishedIngress.of(chart, cluster).forEach(ingress -> ingress.pending().ifPresent(pending::add));
         return pending;
     }
 

@@ -42,7 +42,7 @@ record PublishedService(Service service) {
         return Optional.of(new Cause(
                 Rank.CANNOT_START,
                 "The Service " + service.getMetadata().getName() + " has no address" + why,
-                "Choose another port in the application's values."));
+                "Choose another port in the application's values, or add an address to the cluster's address pool."));
     }
 
     private Optional<String> endpoint(ServicePort port, List<Node> nodes) {

@@ -2,6 +2,7 @@ package org.bowline.applications.status;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,10 @@ record StatusBuilder(
         List<Workload> workloads =
                 assessments.stream().map(Assessment::workload).toList();
         Stream<Cause> ofWorkloads = assessments.stream().flatMap(one -> one.causes().stream());
-        Stream<Cause> ofServices = services.stream().flatMap(one -> one.problem().stream());
+        List<PublishedIngress> ingresses = PublishedIngress.of(current.rendered(), cluster.objects());
+        Stream<Cause> ofServices = Stream.concat(
+                services.stream().flatMap(one -> one.problem().stream()),
+                ingresses.stream().flatMap(one -> one.problem().stream()));
         Optional<Cause> ofDns = new DnsOutage(cluster.objects(), cluster.nodes()).cause(pods);
         Stream<Cause> ofNetwork = ofDns.isPresent() ? ofDns.stream() : networkProblems(pods, services);
         Stream<Cause> ofCluster = Stream.concat(ofWorkloads, Stream.concat(ofServices, ofNetwork));
@@ -82,8 +86,9 @@ record StatusBuilder(
                 task == null ? "" : task.request().id(),
                 task == null ? "" : task.activity(),
                 application.last().map(Finished::failure).orElse(""),
-                services.stream()
-                        .flatMap(one -> one.links(cluster.nodes()).stream())
+                Stream.concat(
+                                ingresses.stream().flatMap(one -> one.links().stream()),
+                                services.stream().flatMap(one -> one.links(cluster.nodes()).stream()))
                         .toList(),
                 workloads,
                 pods.stream().map(PodState::view).toList(),
@@ -94,12 +99,17 @@ record StatusBuilder(
     private Stream<Cause> networkProblems(List<PodState> pods, List<PublishedService> services) {
         Set<String> ownServices = current.rendered().ofKind("Service").stream()
                 .map(service -> service.namespace() + "/" + service.name())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
         boolean published = services.stream()
                 .anyMatch(service -> !service.links(cluster.nodes()).isEmpty());
+        boolean hasIngress = !current.rendered().ofKind("Ingress").isEmpty();
+        if (hasIngress) {
+            ownServices.add("kube-system/traefik");
+        }
         List<Cause> causes = new ArrayList<>();
         for (Node node : cluster.nodes()) {
             boolean usesNode = published
+                    || hasIngress
                     || pods.stream()
                             .anyMatch(pod ->
                                     node.name().equals(pod.pod().getSpec().getNodeName()));

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.bowline.api.Reason;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.Fixtures;
@@ -26,8 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequirementCheckTest {
     private static final String FAST_CLAIM =
             "{kind: PersistentVolumeClaim, metadata: {name: a}, spec: {storageClassName: fast}}";
-    private static final String BALANCER =
-            "{kind: Service, metadata: {name: %s}, spec: {type: LoadBalancer, ports: [{port: 80}]}}";
 
     private final List<HasMetadata> objects = new ArrayList<>(List.of(Fixtures.object(
             Node.class, "{metadata: {name: a, labels: {disk: ssd}}, status: {allocatable: {memory: 4Gi}}}")));
@@ -37,7 +34,7 @@ class RequirementCheckTest {
         Rendered next = Fixtures.revision(documents).rendered();
         PlanBuilder plan = new PlanBuilder(Action.UPGRADE, new ReleaseState(Fixtures.NEW, List.of()), installed);
         new RequirementCheck(
-                        ClusterState.of(objects), (version, key) -> key.name().equals("existing"), Map.of())
+                        ClusterState.of(objects), (version, key) -> key.name().equals("existing"))
                 .check(plan, next);
         return plan.build("1.0.0", "", Values.NONE, next);
     }
@@ -62,13 +59,6 @@ class RequirementCheckTest {
 
         assertThat(check(FAST_CLAIM).refused()).isEmpty();
         assertThat(check(FAST_CLAIM).warnings()).hasSize(1);
-    }
-
-    @Test
-    void twoServicesOfAChartCannotShareAPort() throws IOException {
-        assertThat(check(BALANCER.formatted("a")).refused()).isEmpty();
-        assertThat(check(BALANCER.formatted("a"), BALANCER.formatted("b")).refused())
-                .isPresent();
     }
 
     @ParameterizedTest

@@ -26,7 +26,10 @@ public record Requirement(Type type, String value) {
         METRICS("apiregistration.k8s.io/v1", "APIService"),
         /** A port and its protocol, such as {@code 80/TCP}. */
         LOAD_BALANCER_PORT,
+        LOAD_BALANCER_ADDRESS,
         LOAD_BALANCER_CLASS,
+        /** A host name followed by a path, such as {@code shop.example/}. The name is empty for a rule without one. */
+        INGRESS_ROUTE,
         /** A label and its value, such as {@code disk=ssd}. */
         NODE_LABEL,
         /** A container's request, such as {@code memory=4Gi}. */
@@ -62,6 +65,11 @@ public record Requirement(Type type, String value) {
         }
     }
 
+    /** Returns the value of an {@link Type#INGRESS_ROUTE}. A trailing slash makes no difference. */
+    public static String route(String host, String path) {
+        return host + (path.length() <= 1 ? "/" : path.replaceFirst("/$", ""));
+    }
+
     /**
      * Returns whether an object of the same chart meets the requirement. Namespaces are not compared.
      *
@@ -84,12 +92,15 @@ public record Requirement(Type type, String value) {
             case INGRESS_CLASS -> value.isEmpty() ? "an ingress controller" : "the IngressClass " + shown;
             case METRICS -> "a metrics server for " + shown;
             case LOAD_BALANCER_PORT -> "the port " + shown + " of the load balancer";
+            case LOAD_BALANCER_ADDRESS -> "the address " + shown + " of the load balancer";
+            case INGRESS_ROUTE ->
+                value.startsWith("/") ? "the path " + shown + " at any host name" : "the URL " + shown;
             case LOAD_BALANCER_CLASS -> "a load balancer of the class " + shown;
             case NODE_LABEL -> "a node with the label " + shown;
             case NODE_RESOURCE -> "a node with " + shown;
             case SEPARATE_NODES -> shown + " nodes, because its pods refuse to share one";
             case VOLUME_FEATURE -> "storage that supports " + shown + " in a claim";
-            case HOST_PORT -> "support for the hostPort " + shown;
+            case HOST_PORT -> "the hostPort " + shown;
             case NETWORK_POLICY -> "a network that enforces policies";
             case PRIORITY_CLASS, RUNTIME_CLASS, NAMESPACE, SERVICE_ACCOUNT, SECRET, CONFIG_MAP, CLAIM ->
                 "the " + type.kind + " " + shown;

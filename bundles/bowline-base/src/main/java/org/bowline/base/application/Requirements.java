@@ -52,6 +52,7 @@ public final class Requirements {
                 add(
                         Requirement.Type.INGRESS_CLASS,
                         spec.path("ingressClassName").asText(annotation.asText("")));
+                addRoutes(spec);
             }
             case "HorizontalPodAutoscaler" -> addMetrics(spec.path("metrics"));
             case "NetworkPolicy" -> add(Requirement.Type.NETWORK_POLICY, "");
@@ -92,10 +93,25 @@ public final class Requirements {
             addIfSet(Requirement.Type.LOAD_BALANCER_CLASS, service.get("loadBalancerClass"));
             return;
         }
+        addIfSet(Requirement.Type.LOAD_BALANCER_ADDRESS, service.path("loadBalancerIP"));
         for (JsonNode port : service.path("ports")) {
             add(
                     Requirement.Type.LOAD_BALANCER_PORT,
                     port.path("port").asText() + "/" + port.path("protocol").asText("TCP"));
+        }
+    }
+
+    private void addRoutes(JsonNode ingress) {
+        if (ingress.hasNonNull("defaultBackend") && ingress.path("rules").isEmpty()) {
+            add(Requirement.Type.INGRESS_ROUTE, "/");
+        }
+        for (JsonNode rule : ingress.path("rules")) {
+            for (JsonNode path : rule.at("/http/paths")) {
+                add(
+                        Requirement.Type.INGRESS_ROUTE,
+                        Requirement.route(
+                                rule.path("host").asText(""), path.path("path").asText("")));
+            }
         }
     }
 

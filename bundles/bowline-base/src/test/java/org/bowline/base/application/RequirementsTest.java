@@ -38,6 +38,7 @@ class RequirementsTest {
             kind: Ingress, metadata: {annotations: {kubernetes.io/ingress.class: nginx}} | the IngressClass nginx
             kind: HorizontalPodAutoscaler, spec: {}                                | a metrics server for v1beta1.metrics.k8s.io
             kind: HorizontalPodAutoscaler, spec: {metrics: [{type: External}]}     | a metrics server for v1beta1.external.metrics.k8s.io
+            kind: Service, spec: {type: LoadBalancer, loadBalancerIP: 192.0.2.7}   | the address 192.0.2.7 of the load balancer
             kind: NetworkPolicy                                                    | a network that enforces policies
             kind: Queue, spec: {template: {spec: {serviceAccountName: a}}}         | ''
             """)
@@ -52,7 +53,7 @@ class RequirementsTest {
             volumes: [{secret: {secretName: a}}, {configMap: {name: b, optional: true}}] | the Secret a
             initContainers: [{envFrom: [{configMapRef: {name: a}}]}]               | the ConfigMap a
             containers: [{env: [{valueFrom: {secretKeyRef: {name: a}}}]}]          | the Secret a
-            containers: [{ports: [{hostPort: 80}]}]                                | support for the hostPort 80
+            containers: [{ports: [{hostPort: 80}]}]                                | the hostPort 80
             hostNetwork: true, containers: [{ports: [{hostPort: 80}]}]             | ''
             containers: [{resources: {limits: {cpu: 8, gpu: 1}, requests: {cpu: 2}}}] | a node with cpu=2; a node with gpu=1
             """)

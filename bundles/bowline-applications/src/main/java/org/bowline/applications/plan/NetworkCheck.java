@@ -1,0 +1,234 @@
+package org.bowline.applications.plan;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.DisplayName;
+import org.bowline.applications.helm.ObjectKey;
+import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.status.PublishedIngress;
+import org.bowline.base.application.Requirement;
+import org.bowline.driver.kubernetes.api.NetworkOffer;
+import org.bowline.kubernetes.client.api.ClusterState;
+
+/** Compares the addresses, ports and URLs that a revision needs with those that are free. Does not block. */
+final class NetworkCheck {
+    private static final String CONTROLLER = "kube-system/traefik";
+    private static final int MAX_FINDINGS = 20;
+
+    private final PlanBuilder plan;
+    private final Rendered next;
+    private final ClusterState cluster;
+    private final NetworkOffer offer;
+    private final Set<String> warnings = new HashSet<>();
+    private int refusals;
+
+    NetworkCheck(PlanBuilder plan, Rendered next, ClusterState cluster, NetworkOffer offer) {
+        this.plan = plan;
+        this.next = next;
+        this.cluster = cluster;
+        this.offer = offer;
+    }
+
+    void run() {
+        List<Resource> resources = next.resources().stream()
+                .filter(resource -> !resource.hook() || resource.isHookOf(plan.action()))
+                .toList();
+        checkLoadBalancers(resources);
+        checkRoutes(resources);
+        for (Resource resource : resources) {
+            for (String port : values(resource, Requirement.Type.HOST_PORT)) {
+                if (offer.reservedPorts().stream().map(String::valueOf).anyMatch(port::equals)) {
+                    report(
+                            resource,
+                            Requirement.Type.HOST_PORT,
+                            "needs the hostPort " + port + ", which the hosts use themselves");
+                }
+            }
+        }
+        if (!offer.enforcesPolicies() && !next.ofKind("NetworkPolicy").isEmpty()) {
+            plan.warn(
+                    "The chart's NetworkPolicies are not enforced, because the module bowline-network-policy is not running");
+        }
+    }
+
+    private void checkLoadBalancers(List<Resource> resources) {
+        Map<String, Resource> own = new LinkedHashMap<>();
+        List<Service> services = new ArrayList<>(
+                cluster.services().all().stream().filter(this::isForeign).toList());
+        Optional<Resource> ingress = resources.stream()
+                .filter(resource -> domainOf(resource).isPresent())
+                .findFirst();
+        if (ingress.isPresent()
+                && cluster.services().get("kube-system", "traefik").isEmpty()) { // it starts on demand
+            services.add(loadBalancer("kube-system", "traefik", List.of("80/TCP", "443/TCP"), List.of()));
+        }
+        if (ingress.isEmpty()
+                && !plan.from().rendered().ofKind("Ingress").isEmpty()
+                && otherIngresses().isEmpty()) { // it stops
+            services.removeIf(service -> CONTROLLER.equals(service.getMetadata().getNamespace() + "/"
+                    + service.getMetadata().getName()));
+        }
+        for (Resource resource : resources) {
+            List<String> ports = values(resource, Requirement.Type.LOAD_BALANCER_PORT);
+            if (!ports.isEmpty()) {
+                own.put(resource.namespace() + "/" + resource.name(), resource);
+                services.add(loadBalancer(
+                        resource.namespace(),
+                        resource.name(),
+                        ports,
+                        values(resource, Requirement.Type.LOAD_BALANCER_ADDRESS)));
+            }
+        }
+        Map<String, String> conflicts = offer.loadBalancers().conflicts(services);
+        String pool = ". Choose another port, or add an address to the cluster's address pool";
+        own.forEach((name, resource) -> {
+            if (conflicts.containsKey(name)) {
+                report(
+                        resource,
+                        Requirement.Type.LOAD_BALANCER_PORT,
+                        "would get no address. " + conflicts.get(name) + pool);
+            }
+        });
+        if (ingress.isPresent() && conflicts.containsKey(CONTROLLER)) {
+            report(
+                    ingress.get(),
+                    Requirement.Type.INGRESS_CLASS,
+                    "needs the ports 80 and 443 for Traefik. " + conflicts.get(CONTROLLER)
+                            + ". Give that Service another port, or add an address to the cluster's address pool");
+        }
+    }
+
+    /** @param ports such as {@code 80/TCP}. The dry run reports those that are not numbers */
+    private static Service loadBalancer(String namespace, String name, List<String> ports, List<String> requested) {
+        ServiceBuilder service = new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .withType("LoadBalancer")
+                .withLoadBalancerIP(String.join("", requested))
+                .endSpec();
+        for (String port : ports) {
+            String[] parts = port.split("/", 2);
+            if (parts[0].matches("\\d{1,5}")) {
+                service.editSpec()
+                        .addNewPort()
+                        .withPort(Integer.valueOf(parts[0]))
+                        .withProtocol(parts[1])
+                        .endPort()
+                        .endSpec();
+            }
+        }
+        return service.build();
+    }
+
+    private void checkRoutes(List<Resource> resources) {
+        Map<String, Ingress> taken = new HashMap<>();
+        otherIngresses().forEach(other -> routes(other).forEach(route -> taken.put(route, other)));
+        for (Resource resource : resources) {
+            Optional<String> domain = domainOf(resource);
+            for (String route :
+                    domain.isPresent() ? values(resource, Requirement.Type.INGRESS_ROUTE) : List.<String>of()) {
+                String needs = "needs " + new Requirement(Requirement.Type.INGRESS_ROUTE, route).describe();
+                String host = route.substring(0, Math.max(0, route.indexOf('/')));
+                Ingress other = taken.get(route);
+                if (other != null) {
+                    report(
+                            resource,
+                            Requirement.Type.INGRESS_ROUTE,
+                            "%s, which the Ingress %s/%s already has. Choose another host name or path"
+                                    .formatted(
+                                            needs,
+                                            other.getMetadata().getNamespace(),
+                                            other.getMetadata().getName()));
+                } else if (!host.isEmpty() && !("." + host).endsWith("." + domain.get())) {
+                    warn("%s is outside the site's domain %s, so HTTPS needs a certificate of your own"
+                            .formatted(DisplayName.sanitise(host, 100), domain.get()));
+                }
+            }
+        }
+    }
+
+    /** Returns the Ingresses of other applications that Bowline serves. */
+    private List<Ingress> otherIngresses() {
+        return cluster.ingresses().all().stream()
+                .filter(other ->
+                        isForeign(other) && !other.getMetadata().getLabels().containsKey(PublishedIngress.GENERATED))
+                .filter(other -> domainOf(PublishedIngress.classOf(other)).isPresent())
+                .toList();
+    }
+
+    private static List<String> routes(Ingress ingress) {
+        if (ingress.getSpec().getRules().isEmpty()) {
+            return List.of("/"); // for its default backend
+        }
+        return ingress.getSpec().getRules().stream()
+                .filter(rule -> rule.getHttp() != null)
+                .flatMap(rule -> rule.getHttp().getPaths().stream()
+                        .map(path -> Requirement.route(
+                                Objects.requireNonNullElse(rule.getHost(), ""),
+                                Objects.requireNonNullElse(path.getPath(), ""))))
+                .toList();
+    }
+
+    /** Returns the site's domain if the resource is an Ingress that Bowline serves. */
+    private Optional<String> domainOf(Resource resource) {
+        return values(resource, Requirement.Type.INGRESS_CLASS).stream()
+                .findFirst()
+                .flatMap(this::domainOf);
+    }
+
+    private Optional<String> domainOf(String ingressClass) {
+        return PublishedIngress.domainOf(cluster, ingressClass);
+    }
+
+    private boolean isForeign(HasMetadata object) {
+        ObjectKey key = new ObjectKey(
+                object.getKind(),
+                object.getMetadata().getNamespace(),
+                object.getMetadata().getName());
+        return !next.declares(key) && !plan.from().rendered().declares(key);
+    }
+
+    private static List<String> values(Resource resource, Requirement.Type type) {
+        return resource.requirements().stream()
+                .filter(one -> one.type() == type)
+                .map(Requirement::value)
+                .toList();
+    }
+
+    /** Only warns if the installed revision has the same need, so that it can still be upgraded or rolled back. */
+    private void report(Resource resource, Requirement.Type type, String problem) {
+        String text = "The " + DisplayName.sanitise(resource.kind() + " " + resource.name(), 300) + " " + problem;
+        boolean unchanged = plan.from().rendered().resources().stream()
+                .anyMatch(old -> old.key().equals(resource.key())
+                        && values(old, type).equals(values(resource, type))
+                        && values(old, Requirement.Type.LOAD_BALANCER_ADDRESS)
+                                .equals(values(resource, Requirement.Type.LOAD_BALANCER_ADDRESS)));
+        if (unchanged) {
+            warn(text);
+        } else if (refusals++ < MAX_FINDINGS) {
+            plan.refuse(ApplicationRefusals.UNSUPPORTED, text);
+        }
+    }
+
+    private void warn(String text) {
+        if (warnings.size() < MAX_FINDINGS && warnings.add(text)) {
+            plan.warn(text);
+        }
+    }
+}
