@@ -1,0 +1,5 @@
+/** Enforces NetworkPolicies. */
+@NullMarked
+package org.bowline.networkpolicy;
+
+import org.jspecify.annotations.NullMarked;
