@@ -84,12 +84,12 @@
       versions have. The dates are from https://kubernetes.io/releases/; that of the newest row follows from the
       support period of 14 months. etcd stays on 3.5, which is the newest line that the tests run. -->
     <kubernetes.versions>
-      minor  end-of-life  tested  etcd    containerd  runc   cni    helm   coredns  pause   flags
-      1.33   2026-06-28   true    3.5.33  2.1.9       1.3.6  1.9.1  4.2.4  1.14.6   3.10.1  kubelet:--containerd={socket}
-      1.34   2026-10-27   true    3.5.33  2.1.9       1.3.6  1.9.1  4.2.4  1.14.6   3.10.1  kubelet:--containerd={socket}
-      1.35   2027-02-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.10.1  kubelet:--containerd={socket}
-      1.36   2027-06-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.10.2  kubelet:--containerd={socket}
-      1.37   2027-10-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.10.2
+      minor  end-of-life  tested  etcd    containerd  runc   cni    helm   coredns  traefik  pause   flags
+      1.33   2026-06-28   true    3.5.33  2.1.9       1.3.6  1.9.1  4.2.4  1.14.6   3.7.1    3.10.1  kubelet:--containerd={socket}
+      1.34   2026-10-27   true    3.5.33  2.1.9       1.3.6  1.9.1  4.2.4  1.14.6   3.7.1    3.10.1  kubelet:--containerd={socket}
+      1.35   2027-02-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.7.1    3.10.1  kubelet:--containerd={socket}
+      1.36   2027-06-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.7.1    3.10.2  kubelet:--containerd={socket}
+      1.37   2027-10-28   false   3.5.33  2.3.4       1.4.3  1.9.1  4.2.4  1.14.6   3.7.1    3.10.2
     </kubernetes.versions>
     <version.preact>10.28.0</version.preact>
     <version.esbuild>0.28.2</version.esbuild>

@@ -45,6 +45,8 @@
     <module>bowline-join-tokens</module>
     <module>bowline-applications</module>
     <module>bowline-volumes</module>
+    <module>bowline-ingress</module>
+    <module>bowline-network-policy</module>
   </modules>
 
   <!-- For a module with src/main/ui or docs; see docs/ui-extensions.md. -->

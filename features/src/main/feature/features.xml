@@ -32,6 +32,8 @@
     <feature version="${project.version}">bowline-registry</feature>
     <feature version="${project.version}">bowline-applications</feature>
     <feature version="${project.version}">bowline-volumes</feature>
+    <feature version="${project.version}">bowline-ingress</feature>
+    <feature version="${project.version}">bowline-network-policy</feature>
   </feature>
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
@@ -191,6 +193,16 @@
     <bundle dependency="true">mvn:com.google.protobuf/protobuf-java/${version.protobuf}</bundle>
     <bundle dependency="true">mvn:net.java.dev.jna/jna/${version.jna}</bundle>
     <bundle>mvn:org.bowline/bowline-volumes/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-network-policy" version="${project.version}" description="Enforces NetworkPolicies">
+    <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
+    <bundle>mvn:org.bowline/bowline-network-policy/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-ingress" version="${project.version}" description="Serves Ingresses with Traefik and HTTPS">
+    <feature version="${project.version}" dependency="true">bowline-driver-kubernetes</feature>
+    <bundle>mvn:org.bowline/bowline-ingress/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-time" version="${project.version}" description="Serves the leaders' time to the group">

@@ -54,6 +54,8 @@ class ArchitectureTest {
             Map.entry("driver", 8),
             Map.entry("applications", 10),
             Map.entry("volumes", 9),
+            Map.entry("ingress", 9),
+            Map.entry("network-policy", 9),
             Map.entry("monitoring", 7),
             Map.entry("backup", 7),
             Map.entry("power", 7),
@@ -77,9 +79,9 @@ class ArchitectureTest {
     /** Large libraries, mapped to a pattern of the modules that may use them. */
     private static final Map<String, String> LIBRARY_USERS = Map.of(
             "org.bouncycastle",
-            "identity|driver-kubernetes",
+            "identity|driver-kubernetes|ingress",
             "io.fabric8",
-            "kubernetes-client|driver-kubernetes|applications|volumes",
+            "kubernetes-client|driver-kubernetes|ingress|network-policy|applications|volumes",
             "org.apache.sshd",
             "transport-ssh",
             "org.apache.ratis",

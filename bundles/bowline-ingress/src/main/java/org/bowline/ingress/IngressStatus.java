@@ -1,0 +1,114 @@
+package org.bowline.ingress;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.bowline.api.Reason;
+
+/**
+ * How the site's applications are reached by name.
+ *
+ * @param addresses where Traefik listens; empty while no application has an Ingress
+ * @param nameServers where CoreDNS answers for the domain; empty if that is switched off
+ * @param caFingerprint the SHA-256 hash of the CA's certificate, in hex
+ * @param problems why Ingresses are not served; empty if they are, or there are none
+ * @param certificates those that users have installed
+ */
+public record IngressStatus(
+        boolean enabled,
+        String domain,
+        List<String> addresses,
+        List<String> nameServers,
+        String caFingerprint,
+        List<Reason> problems,
+        List<Host> hosts,
+        List<Certificate> certificates) {
+
+    /**
+     * A host name of an Ingress.
+     *
+     * @param ingress {@code namespace/name}
+     * @param expires empty if the certificate is the application's own, or there is none
+     * @param atAddress whether the application also opens at Traefik's address
+     */
+    public record Host(String name, String ingress, Source certificate, Optional<Instant> expires, boolean atAddress) {}
+
+    /** Where a host's certificate comes from. */
+    public enum Source {
+        @JsonProperty("site-ca")
+        SITE_CA,
+        @JsonProperty("installed")
+        INSTALLED,
+        /** The Ingress names a Secret of its own. */
+        @JsonProperty("application")
+        APPLICATION,
+        /** Browsers show a warning. */
+        @JsonProperty("none")
+        NONE
+    }
+
+    /** @param hasImage whether the Kubernetes bundle contains Traefik */
+    static IngressStatus of(Routing routing, String caFingerprint, boolean hasImage, List<Reason> ofController) {
+        List<Reason> problems = new ArrayList<>();
+        outage(routing, hasImage).ifPresent(problems::add);
+        problems.addAll(ofController);
+        Optional<String> atAddress = routing.defaultHost();
+        List<Certificate> certificates = Certificate.list(routing.state());
+        List<Host> hosts = routing.hosts().entrySet().stream()
+                .map(entry -> describe(
+                        certificates, entry.getKey(), entry.getValue(), atAddress.equals(Optional.of(entry.getKey()))))
+                .sorted(Comparator.comparing(Host::name))
+                .toList();
+        return new IngressStatus(
+                routing.settings().enabled(),
+                routing.settings().domain(),
+                routing.addressesOf(Routing.TRAEFIK),
+                routing.addressesOf("site-dns"),
+                caFingerprint,
+                problems,
+                hosts,
+                certificates.stream().filter(Certificate::wasInstalled).toList());
+    }
+
+    private static Optional<Reason> outage(Routing routing, boolean hasImage) {
+        if (routing.settings().enabled() && !hasImage) {
+            return Optional.of(new Reason(
+                    "The cluster's Kubernetes bundle does not contain Traefik",
+                    "Build a bundle with 'bowline pack kubernetes', and upgrade the cluster to it."));
+        }
+        if (routing.ingresses().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean ready = routing.state()
+                .daemonSets()
+                .get(Routing.NAMESPACE, Routing.TRAEFIK)
+                .map(DaemonSet::getStatus)
+                .filter(status -> Objects.requireNonNullElse(status.getNumberReady(), 0) > 0)
+                .isPresent();
+        if (!ready) {
+            return Optional.of(new Reason(
+                    "Traefik is not ready", "If it does not start within a minute, check kubernetes:status."));
+        }
+        return routing.addressesOf(Routing.TRAEFIK).isEmpty()
+                ? Optional.of(new Reason(
+                        "Traefik has no address, because another Service has the port 80 or 443",
+                        "Give that Service another port, or add an address to the cluster's address pool."))
+                : Optional.empty();
+    }
+
+    private static Host describe(List<Certificate> certificates, String host, Ingress ingress, boolean atAddress) {
+        Optional<Certificate> certificate = Certificate.choose(certificates, host);
+        Source source = certificate
+                .map(found -> found.wasInstalled() ? Source.INSTALLED : Source.SITE_CA)
+                .orElse(Routing.secretFor(host, ingress).isPresent() ? Source.APPLICATION : Source.NONE);
+        String name = ingress.getMetadata().getNamespace() + "/"
+                + ingress.getMetadata().getName();
+        return new Host(host, name, source, certificate.map(Certificate::notAfter), atAddress);
+    }
+}

@@ -1,0 +1,100 @@
+package org.bowline.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.bowline.api.RefusedException;
+import org.junit.jupiter.api.Test;
+
+class SiteAuthorityTest {
+    private static final Instant NOW = Instant.now();
+
+    private final SiteAuthority authority = new SiteAuthority("plant.internal", new byte[32]);
+
+    SiteAuthorityTest() throws IOException {}
+
+    private static X509Certificate parse(String pem) throws Exception {
+        return (X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /** The authority is part of the path, because Java ignores the constraints of a trust anchor. */
+    private void validate(String host) throws Exception {
+        X509Certificate root = parse(authority.pem());
+        PKIXParameters parameters =
+                new PKIXParameters(Set.of(new TrustAnchor(root.getSubjectX500Principal(), root.getPublicKey(), null)));
+        parameters.setRevocationEnabled(false);
+        List<X509Certificate> path = List.of(parse(authority.issue(host, NOW).chain()), root);
+        CertPathValidator.getInstance("PKIX")
+                .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
+    }
+
+    @Test
+    void itsCertificatesAreValidOnlyInItsDomain() throws Exception {
+        validate("shop.plant.internal");
+
+        assertThatThrownBy(() -> validate("bank.example.com")).hasMessageContaining("name constraints");
+    }
+
+    @Test
+    void theSameSecretGivesTheSameCertificate() throws IOException {
+        assertThat(new SiteAuthority("plant.internal", new byte[32]).pem()).isEqualTo(authority.pem());
+    }
+
+    @Test
+    void aClockThatWasResetDoesNotReplaceACertificate() throws IOException {
+        Certificate issued = authority.issue("shop.plant.internal", NOW).certificate();
+
+        assertThat(authority.isCurrent(issued, Instant.parse("2019-02-14T00:00:00Z")))
+                .isTrue();
+    }
+
+    @Test
+    void aCertificateIsRenewedLongBeforeItExpiresAndAfterTheClockWasSetBack() throws IOException {
+        Certificate issued = authority.issue("shop.plant.internal", NOW).certificate();
+
+        assertThat(authority.isCurrent(issued, NOW.plus(Duration.ofDays(200)))).isTrue();
+        assertThat(authority.isCurrent(issued, NOW.plus(Duration.ofDays(280)))).isFalse();
+        assertThat(authority.isCurrent(issued, NOW.minus(Duration.ofDays(8)))).isFalse();
+        assertThat(new SiteAuthority("other.internal", new byte[32]).isCurrent(issued, NOW))
+                .isFalse();
+    }
+
+    @Test
+    void anOwnCertificateIsAcceptedOnlyWithItsKey() throws IOException {
+        Certificate.WithKey own = authority.issue("*.plant.internal", NOW);
+        String otherKey = authority.issue("*.plant.internal", NOW).key();
+
+        Certificate parsed = OwnCertificates.parse(own.key() + own.chain() + authority.pem(), NOW)
+                .certificate();
+        assertThat(parsed.wasInstalled()).isTrue();
+        assertThat(List.of("shop.plant.internal", "plant.internal", "a.shop.plant.internal"))
+                .filteredOn(parsed::covers)
+                .containsExactly("shop.plant.internal");
+
+        assertRefused(own.chain() + otherKey, NOW, "does not belong");
+        assertRefused(authority.pem() + own.chain() + own.key(), NOW, "does not belong");
+        assertRefused(own.chain(), NOW, "private key");
+        assertRefused(own.key(), NOW, "no certificate");
+        assertRefused(own.chain().replace('M', '!') + own.key(), NOW, "PEM");
+        assertRefused(own.chain() + own.key(), NOW.plus(Duration.ofDays(400)), "expired");
+    }
+
+    private static void assertRefused(String pem, Instant now, String cause) {
+        assertThatThrownBy(() -> OwnCertificates.parse(pem, now))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining(cause);
+    }
+}
