@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 
@@ -20,15 +21,15 @@ public final class GuestbookTour implements AutoCloseable {
         page = new ApplicationsPage(ui);
     }
 
-    /** Returns the application's link. */
-    public String install(Path file, String title) {
+    /** Returns the application's links. */
+    public List<String> install(Path file, String title) {
         page.upload(file);
         page.install(NAME, "1.0.0", Map.of("title", title), "Signed by acme", "database.password");
         page.awaitHealthy(NAME, "1.0.0");
         ui.look("applications");
         page.seeLog(NAME, "web", "Listening");
         ui.look("application");
-        return page.links(NAME).get(0);
+        return page.links(NAME);
     }
 
     public void upgrade(Path file) {

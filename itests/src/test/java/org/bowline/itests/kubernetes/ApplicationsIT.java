@@ -56,7 +56,8 @@ class ApplicationsIT extends ApplicationScenario {
     void theExampleIsInstalledUpgradedAndUninstalledInABrowser() throws Exception {
         try (GuestbookTour tour = new GuestbookTour(edge(2), PASSWORD)) {
             assertThat(tour.install(Inputs.application("guestbook-1.0.0.tar"), "Harbour office"))
-                    .contains(site.virtualIp() + ":8080");
+                    .anyMatch(link -> link.contains("guestbook.site.internal"))
+                    .anyMatch(link -> link.contains(site.virtualIp() + ":8080"));
             assertThat(RequestLoad.get(site.virtualIp(), 8080)).contains("Harbour office", "Leave a message");
             eventually(() -> guestbook("")); // kube-proxy learns of a ready pod slightly later than Helm
             guestbook("first entry");
@@ -95,11 +96,12 @@ class ApplicationsIT extends ApplicationScenario {
         assertThat(shell(0, "app:upgrade guestbook -y")).contains("Signed by acme", "snapshotted");
         shell(0, "site:config-set bowline.applications requireSignature=false -y");
 
-        assertThat(shell(0, "app:status guestbook")).contains("guestbook 1.0.0", "3 of 3");
+        assertThat(shell(0, "app:status guestbook"))
+                .contains("guestbook 1.0.0", "3 of 3", "http://" + site.virtualIp() + ":8080/");
         assertThat(shell(0, "app:history guestbook")).contains("uninstall", "failed");
         assertThat(shell(0, "app:events guestbook")).contains("guestbook-web");
         assertThat(shell(0, "app:logs guestbook --pod guestbook-web")).contains("Listening");
-        assertThat(shell(0, "app:list")).contains("http://" + site.virtualIp() + ":8080/");
+        assertThat(shell(0, "app:list")).contains("https://guestbook.site.internal/");
     }
 
     @Test
