@@ -15,8 +15,7 @@ import org.bowline.itests.Agent;
  * frames must be synchronized with. Not thread-safe.
  */
 final class Chromium implements AutoCloseable {
-    private static final String EXECUTABLE =
-            System.getProperty("browser.executable", "/usr/bin/chromium-headless-shell");
+    static final String EXECUTABLE = System.getProperty("browser.executable", "/usr/bin/chromium-headless-shell");
     private static final int WIDTH = 1440;
     private static final int HEIGHT = 900;
 

@@ -40,8 +40,12 @@ final class GuestbookTarget implements SafetyTarget {
     private static final String VOLUMES = "/volumes/guestbook";
     private static final String CLAIM = GuestbookDatabase.CLAIM;
     private static final String CLAIM_NAME = CLAIM.split("/")[1];
-    private static final List<String> FEATURES =
-            List.of("bowline-driver-kubernetes", "bowline-applications", "bowline-volumes");
+    private static final List<String> FEATURES = List.of(
+            "bowline-driver-kubernetes",
+            "bowline-applications",
+            "bowline-volumes",
+            "bowline-ingress",
+            "bowline-network-policy");
 
     private final KubernetesSite site;
     private final Releases releases;

@@ -16,10 +16,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Updates the three Kubernetes modules 30 times on a running node, and uses each version. */
+/** Updates the Kubernetes modules 30 times on a running node, and uses each version. */
 class HotUpdateLeakLongIT extends ApplicationScenario {
-    private static final List<String> FEATURES =
-            List.of("bowline-driver-kubernetes", "bowline-applications", "bowline-volumes");
+    private static final List<String> FEATURES = List.of(
+            "bowline-driver-kubernetes",
+            "bowline-applications",
+            "bowline-volumes",
+            "bowline-ingress",
+            "bowline-network-policy");
     private static final int WARM_UP = 5;
     private static final int SAMPLE_INTERVAL = 5; // updates between two lines of output
     private static final int UPDATES = Integer.getInteger("updates", 30);

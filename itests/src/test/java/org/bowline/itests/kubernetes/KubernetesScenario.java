@@ -237,7 +237,8 @@ abstract class KubernetesScenario {
         assertThat(site.on(agent, "ip -4 route").lines())
                 .as("only the route to the LAN")
                 .hasSize(1);
-        assertThat(site.on(agent, "nft list tables")).doesNotContain("bowline", "kube");
-        assertThat(site.on(agent, "ls /run /var/lib").lines()).doesNotContain("bowline-kubernetes", "kubelet");
+        assertThat(site.on(agent, "nft list tables")).doesNotContain("bowline", "kube", "cni_");
+        assertThat(site.on(agent, "ls /run /var/lib").lines())
+                .doesNotContain("bowline-kubernetes", "bowline-network-policy", "kubelet");
     }
 }

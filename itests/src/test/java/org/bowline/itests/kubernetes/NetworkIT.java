@@ -1,0 +1,300 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.bowline.itests.kubernetes.Connections.Attempt;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** Attacks the network of a cluster from the LAN, from a second network and from pods. */
+class NetworkIT extends NetworkScenario {
+    private static final int TRANSPORT = 5082;
+    private static final String PLANT_HOST = "192.0.2.1";
+    private static final String PLANT_MACHINE = "192.0.2.2";
+    private static final String PLANT_POOL = "192.0.2.50";
+    private static final Map<String, ?> FROM_CLIENTS = Map.of(
+            "podSelector",
+            Map.of("matchLabels", Map.of("pod", "database")),
+            "ingress",
+            List.of(Map.of("from", List.of(Map.of("podSelector", Map.of("matchLabels", Map.of("pod", "client")))))));
+
+    private TestPod database;
+    private TestPod web;
+    private NetworkNamespace plant;
+
+    @BeforeAll
+    void start() throws IOException {
+        createCluster();
+        database = start("default", "database", edge(1));
+        web = start("default", "web", edge(2));
+        site.on(edge(1), """
+                setsid unshare --net sh -c 'trap exit TERM; sleep 86400 & wait' %s </dev/null >/dev/null 2>&1 &
+                """.formatted(
+                        NetworkNamespace.idleCommand(site.lab(), "plant").get(3)));
+        plant = NetworkNamespace.ofPod(site.lab(), "plant");
+        site.on(edge(1), """
+                set -e; plant=$(pgrep --oldest --full '^sh -c trap.*/plant$')
+                ip link add eth1 type veth peer name eth0 netns $plant
+                ip address add %1$s/24 dev eth1; ip link set eth1 up
+                nsenter -t $plant -n sh -ec 'ip address add %2$s/24 dev eth0; ip link set eth0 up; ip route add default via %1$s'
+                """.formatted(PLANT_HOST, PLANT_MACHINE));
+        servers.listen(plant, PORTS);
+        stranger.run("ip route add default via " + address(1));
+    }
+
+    private String address(int host) {
+        return site.host(edge(host)).address();
+    }
+
+    private void publish(String name, String pod, int port, Map<String, ?> fields) throws IOException {
+        Map<String, Object> spec = new HashMap<>(Map.of(
+                "type",
+                "LoadBalancer",
+                "selector",
+                Map.of("pod", pod),
+                "ports",
+                List.of(Map.of("port", port, "targetPort", 80))));
+        spec.putAll(fields);
+        send("apply", List.of(object("Service", "default", name, Map.of(), spec)));
+    }
+
+    /** Returns the attempts that get through, although none should. */
+    private Set<Attempt> intrusions() throws IOException {
+        String service = get("service database").at("/spec/clusterIP").asText();
+        List<Attempt> attempts = new ArrayList<>();
+        for (boolean tcp : List.of(true, false)) {
+            for (String target : List.of(database.address(), web.address(), service)) {
+                attempts.add(new Attempt("from the LAN", lan, tcp, target, 80));
+                attempts.add(new Attempt("from the plant", plant, tcp, target, 80));
+            }
+            attempts.add(new Attempt("from the LAN", lan, tcp, PLANT_MACHINE, 80));
+            attempts.add(new Attempt("from the plant", plant, tcp, stranger.address(), 80));
+        }
+        return Connections.attempt(attempts, SILENCE).keySet();
+    }
+
+    /** Returns the ports that accept a connection. */
+    private static List<Integer> scan(NetworkNamespace from, String address, IntStream ports, Duration timeout)
+            throws IOException {
+        return from.call(() -> ports.filter(port -> {
+                    try (Socket socket = new Socket()) {
+                        socket.connect(new InetSocketAddress(address, port), (int) timeout.toMillis());
+                        return true;
+                    } catch (IOException closed) {
+                        return false;
+                    }
+                })
+                .boxed()
+                .toList());
+    }
+
+    @Test
+    @Order(1)
+    void theLanReachesOnlyTheDocumentedPorts() throws IOException {
+        publish("database", "database", 80, Map.of("type", "ClusterIP"));
+        awaitOpen(web.network(), get("service database").at("/spec/clusterIP").asText(), 80);
+
+        assertThat(intrusions()).isEmpty();
+        assertThat(scan(lan, address(1), IntStream.rangeClosed(1, 65535), SILENCE))
+                .containsExactly(5080, 5081, TRANSPORT, 6443, 10250, 10256);
+        assertThat(scan(lan, address(2), IntStream.rangeClosed(1, 65535), SILENCE))
+                .containsExactly(5080, 5081, TRANSPORT, 10250, 10256);
+        assertThat(scan(lan, "10.244.0.1", IntStream.of(2380, 5080), SILENCE)).isEmpty();
+        assertThat(scan(lan, "10.96.0.1", IntStream.of(443), SILENCE)).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void podsReachNeitherEtcdNorATransport() throws IOException {
+        for (TestPod pod : List.of(database, web)) {
+            assertThat(scan(pod.network(), "10.244.0.1", IntStream.of(2380, TRANSPORT, 6443), SILENCE))
+                    .containsExactly(6443);
+            for (String host : List.of(address(1), address(2), site.virtualIp())) {
+                assertThat(scan(pod.network(), host, IntStream.of(TRANSPORT), SILENCE))
+                        .as("%s to %s", pod, host)
+                        .isEmpty();
+            }
+            assertThat(connect(pod.network(), stranger.address(), 80)).isPresent();
+        }
+    }
+
+    @Test
+    @Order(3)
+    void aHostPortWorksUnlessTheHostsUseIt() throws IOException {
+        IntFunction<List<?>> withPort = port -> List.of(pod(
+                "default",
+                "direct",
+                edge(2),
+                Map.of(),
+                Map.of("ports", List.of(Map.of("containerPort", 80, "hostPort", port)))));
+
+        assertThatIOException()
+                .isThrownBy(() -> send("create", withPort.apply(5080)))
+                .withMessageContaining("Choose another hostPort");
+        send("create", withPort.apply(8099));
+
+        attach("default", "direct");
+        assertThat(connect(lan, address(2), 8099)).contains(stranger.address());
+    }
+
+    @Test
+    @Order(4)
+    void aLocalServiceSeesItsClientOnAnotherNodeThanTheVirtualIp() throws IOException {
+        publish("web", "web", 8080, Map.of("externalTrafficPolicy", "Local"));
+
+        eventually(() -> assertThat(connect(lan, site.virtualIp(), 8080)).contains(stranger.address()));
+        awaitHealthy(2);
+    }
+
+    @Test
+    @Order(5)
+    void aPoolGivesTheSamePortToMoreServicesAndNetworks() throws IOException {
+        String spare = site.lab().address(101);
+        for (String unusable : List.of(stranger.address(), PLANT_MACHINE, "198.51.100.1")) {
+            assertThat(dryRun("PATCH", "/cluster", Map.of("parameters", Map.of("address-pool", unusable))))
+                    .containsOnly("kubernetes-address-pool");
+        }
+        submit("PATCH", "/cluster", Map.of("parameters", Map.of("address-pool", PLANT_POOL + "," + spare)));
+
+        publish("second", "database", 8080, Map.of());
+        publish("plant", "web", 8080, Map.of("loadBalancerIP", PLANT_POOL));
+
+        awaitOpen(lan, spare, 8080);
+        awaitOpen(plant, PLANT_POOL, 8080);
+        assertThat(connect(lan, PLANT_POOL, 8080)).isEmpty();
+        assertThat(scan(plant, PLANT_POOL, IntStream.of(5080, 6443), SILENCE)).isEmpty();
+        awaitHealthy(2);
+
+        publish("plant", "web", 8080, Map.of("loadBalancerIP", PLANT_POOL, "externalTrafficPolicy", "Local"));
+        eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
+                .contains("second network"));
+        kubectl("delete service plant second");
+    }
+
+    @Test
+    @Order(6)
+    void aNewPodIsNeverOpen() throws IOException {
+        kubectl("create namespace closed");
+        eventually(() -> kubectl("get serviceaccount default --namespace=closed"));
+        String first = "nc -w 2 " + stranger.address() + " 80; echo done; sleep 86400";
+
+        send(
+                "create",
+                List.of(
+                        object(
+                                "NetworkPolicy",
+                                "closed",
+                                "nothing",
+                                Map.of(),
+                                Map.of("podSelector", Map.of(), "policyTypes", List.of("Ingress", "Egress"))),
+                        pod("closed", "eager", edge(2), Map.of(), Map.of("command", List.of("sh", "-c", first)))));
+
+        eventually(() -> assertThat(kubectl("logs --namespace=closed eager")).contains("done"));
+        assertThat(kubectl("logs --namespace=closed eager")).doesNotContain(address(2));
+    }
+
+    @Test
+    @Order(7)
+    void everythingIsRestoredAfterAFirewallReload() throws IOException {
+        send("create", List.of(object("NetworkPolicy", "default", "database", Map.of(), FROM_CLIENTS)));
+        awaitClosed(web.network(), database.address(), 80);
+
+        site.on(edge(1), "nft flush ruleset");
+        site.on(edge(2), "nft flush ruleset");
+
+        awaitOpen(lan, address(2), 8099);
+        awaitOpen(lan, site.virtualIp(), 8080);
+        awaitClosed(web.network(), database.address(), 80);
+        assertThat(intrusions()).isEmpty();
+        awaitHealthy(2);
+    }
+
+    @Test
+    @Order(8)
+    void withoutAgentsPodsStartButInheritNothing() throws IOException {
+        TestPod client = start("default", "client", edge(2));
+        awaitOpen(client.network(), database.address(), 80);
+        kubectl("create namespace open");
+        site.killAgent(edge(1));
+        site.stopAgent(edge(2));
+
+        kubectl("delete pod client");
+        int last = Integer.parseInt(client.address().replaceFirst(".*\\.", ""));
+        Files.writeString(
+                edge(2).base().resolve("data/kubernetes/node/ipam/bowline/last_reserved_ip.0"),
+                client.address().replaceFirst("\\d+$", String.valueOf(last - 1)));
+        TestPod heir = start("open", "heir", edge(2));
+        TestPod closed = start("closed", "late", edge(1));
+
+        assertThat(heir.address()).isEqualTo(client.address());
+        awaitOpen(heir.network(), web.address(), 80);
+        awaitOpen(web.network(), heir.address(), 80);
+        assertThat(connect(heir.network(), database.address(), 80)).isEmpty();
+        assertThat(connect(web.network(), closed.address(), 80)).isEmpty();
+        assertThat(connect(closed.network(), web.address(), 80)).isEmpty();
+        assertThat(intrusions()).isEmpty();
+        site.startAgent(edge(1), edge(2));
+        awaitHealthy(2);
+    }
+
+    @Test
+    @Order(9)
+    void aHostThatRoutedBeforeItsBootStillRoutes() throws IOException {
+        site.powerOff(edge(2));
+        site.host(edge(2)).powerOn();
+        site.on(edge(2), "sysctl -qw net.ipv4.ip_forward=1");
+        site.startAgent(edge(2));
+        awaitHealthy(2);
+
+        assertThat(site.on(edge(2), "nft list chain ip bowline close-forwarding"))
+                .doesNotContainPattern("(?m)^\\s*drop$");
+        stranger.run("ip route replace default via " + address(2));
+        NetworkNamespace restarted = NetworkNamespace.ofPod(site.lab(), "default/web");
+        servers.listen(restarted, PORTS);
+        awaitOpen(lan, site.virtualIp(), 8080);
+        assertThat(connect(lan, get("pod web").at("/status/podIP").asText(), 80))
+                .isEmpty();
+    }
+
+    @Test
+    @Order(10)
+    void withoutTheModuleTheStatusSaysThatPoliciesAreNotEnforced() throws IOException {
+        shell(edge(1), "bundle:stop org.bowline.network.policy");
+        eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
+                .contains("not enforced"));
+        assertThat(site.on(edge(1), "nft list tables"))
+                .as("the last rules stay")
+                .contains("bowline-policy");
+
+        shell(edge(1), "bundle:start org.bowline.network.policy");
+        awaitHealthy(2);
+    }
+
+    @Test
+    @Order(11)
+    void deletingTheClusterRestoresTheHosts() throws IOException {
+        shell(edge(1), "cluster:delete -y --wait 300");
+
+        assertThat(site.on(edge(1), "nft list tables; cat /proc/sys/net/ipv4/ip_forward; ip -o address show dev eth1"))
+                .startsWith("0")
+                .doesNotContain(PLANT_POOL);
+        assertThat(site.on(edge(2), "nft list tables; cat /proc/sys/net/ipv4/ip_forward")
+                        .strip())
+                .isEqualTo("1");
+        assertClean(edge(2));
+    }
+}

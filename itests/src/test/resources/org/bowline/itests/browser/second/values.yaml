@@ -1,0 +1,1 @@
+host: second.site.internal
