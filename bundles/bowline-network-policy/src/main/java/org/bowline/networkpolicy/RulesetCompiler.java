@@ -54,7 +54,7 @@ final class RulesetCompiler {
 
     private final ClusterState state;
     private final Map<String, String> gateways;
-    private final Pods pods;
+    private final PodIndex pods;
     private final Map<String, String> sets = new LinkedHashMap<>(); // the name by the definition
     private final Map<List<String>, Map<Integer, List<String>>> namedPorts = new HashMap<>();
     private final Map<Direction, Map<String, List<String>>> isolated = new EnumMap<>(Direction.class); // chains by UID
@@ -64,7 +64,7 @@ final class RulesetCompiler {
     private RulesetCompiler(ClusterState state, Map<String, String> gateways) {
         this.state = state;
         this.gateways = gateways;
-        pods = new Pods(state);
+        pods = new PodIndex(state);
     }
 
     /**

@@ -19,7 +19,7 @@ import org.bowline.kubernetes.client.api.Selectors;
 import org.jspecify.annotations.Nullable;
 
 /** The pods to which policies can apply, and their addresses. Not thread-safe, because it remembers selections. */
-final class Pods {
+final class PodIndex {
     private static final Set<String> FINISHED = Set.of("Succeeded", "Failed");
 
     private final ClusterState state;
@@ -28,7 +28,7 @@ final class Pods {
     private final Map<String, Long> claims; // the number of pods that report each address
     private final Map<List<?>, List<String>> selections = new HashMap<>();
 
-    Pods(ClusterState state) {
+    PodIndex(ClusterState state) {
         this.state = state;
         all = state.pods().all().stream()
                 .filter(pod -> !Boolean.TRUE.equals(pod.getSpec().getHostNetwork()))
