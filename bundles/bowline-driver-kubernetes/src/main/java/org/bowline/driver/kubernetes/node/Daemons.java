@@ -13,7 +13,7 @@ import org.bowline.driver.kubernetes.model.Components;
 import org.bowline.driver.kubernetes.model.NodePaths;
 
 /** The daemons of a node, by name. Confined to the reconcile thread, except for {@link #get}. */
-public final class Daemons {
+final class Daemons {
     private final Map<String, Daemon> byName = new LinkedHashMap<>();
 
     /** Adopts the daemons that a previous agent left running. */
