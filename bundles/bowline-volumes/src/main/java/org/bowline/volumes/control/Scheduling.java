@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.Selectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,33 +169,11 @@ final class Scheduling {
     }
 
     private static boolean allHold(List<NodeSelectorRequirement> requirements, Map<String, String> labels) {
-        return requirements.stream()
-                .allMatch(one -> holds(labels.get(one.getKey()), one.getOperator(), one.getValues()));
+        return requirements.stream().allMatch(one -> Selectors.matches(one, labels));
     }
 
     private static boolean matches(@Nullable LabelSelector selector, Map<String, String> labels) {
-        return selector != null
-                && labels.entrySet().containsAll(selector.getMatchLabels().entrySet())
-                && selector.getMatchExpressions().stream()
-                        .allMatch(one -> holds(labels.get(one.getKey()), one.getOperator(), one.getValues()));
-    }
-
-    private static boolean holds(@Nullable String label, String operator, List<String> values) {
-        if (label == null) {
-            return operator.equals("NotIn") || operator.equals("DoesNotExist");
-        }
-        return switch (operator) {
-            case "In" -> values.contains(label);
-            case "NotIn" -> !values.contains(label);
-            case "Gt" -> isLess(values.get(0), label);
-            case "Lt" -> isLess(label, values.get(0));
-            default -> operator.equals("Exists");
-        };
-    }
-
-    private static boolean isLess(String left, String right) {
-        String number = "-?\\d{1,18}";
-        return left.matches(number) && right.matches(number) && Long.parseLong(left) < Long.parseLong(right);
+        return selector != null && Selectors.matches(selector, labels);
     }
 
     private static List<String> shortages(Node node, Placed pod, List<Placed> others) {
