@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.controller;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.network.Detour;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.ObjectIndex;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a node for each load balancer with {@code externalTrafficPolicy: Local} that has no pod on this one. It keeps
@@ -21,6 +24,12 @@ import org.bowline.kubernetes.client.api.ClusterState;
  */
 public final class Detours {
     private Map<String, String> chosen = Map.of(); // the node's name, by the Service's
+    private @Nullable Inputs lastInputs;
+    private List<Detour> lastResult = List.of();
+
+    /** The cache replaces an index when its objects change. */
+    private record Inputs(
+            NodeSpec spec, Subnet lan, ObjectIndex<Service> services, ObjectIndex<Pod> pods, List<Peer> lost) {}
 
     /**
      * Returns the ports that this node must pass on if it holds the virtual IP.
@@ -28,6 +37,15 @@ public final class Detours {
      * @param lan the subnet of the nodes. A node's address in a second network is not known
      */
     public List<Detour> select(NodeSpec spec, Subnet lan, ClusterState state, List<Peer> lost) {
+        Inputs inputs = new Inputs(spec, lan, state.services(), state.pods(), lost);
+        if (!inputs.equals(lastInputs)) {
+            lastResult = choose(spec, lan, state, lost);
+            lastInputs = inputs;
+        }
+        return lastResult;
+    }
+
+    private List<Detour> choose(NodeSpec spec, Subnet lan, ClusterState state, List<Peer> lost) {
         Map<String, String> next = new HashMap<>();
         List<Detour> detours = new ArrayList<>();
         for (Service service : state.services().all()) {
@@ -52,7 +70,7 @@ public final class Detours {
             }
         }
         chosen = next;
-        return detours;
+        return List.copyOf(detours);
     }
 
     private static List<Detour> detours(Service service, String address, Peer node, boolean closing) {
@@ -66,5 +84,6 @@ public final class Detours {
     /** Forgets the choices, because another node holds the virtual IP. */
     public void reset() {
         chosen = Map.of();
+        lastInputs = null;
     }
 }
