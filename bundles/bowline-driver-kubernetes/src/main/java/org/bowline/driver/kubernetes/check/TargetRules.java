@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +19,6 @@ import org.bowline.driver.kubernetes.check.CheckTargets.PublishedPort;
 import org.bowline.driver.kubernetes.check.CheckTargets.PublishedService;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
-import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.Selectors;
 
@@ -40,7 +38,7 @@ public final class TargetRules {
      */
     public static CheckTargets select(ClusterState state, List<Peer> lost, List<String> pool) {
         Map<String, String> dnsPods = new TreeMap<>();
-        for (Pod pod : readyPods(state, "kube-system", Map.of("k8s-app", "kube-dns"), lost)) {
+        for (Pod pod : KubernetesObjects.readyPods(state, "kube-system", Map.of("k8s-app", "kube-dns"), lost)) {
             dnsPods.put(pod.getSpec().getNodeName(), pod.getStatus().getPodIP());
         }
         List<PublishedService> services = state.services().all().stream()
@@ -64,7 +62,7 @@ public final class TargetRules {
     /** Returns empty if the Service has no ready pod, publishes no TCP port, or may be closed to the checks. */
     private static Optional<PublishedService> describe(
             Service service, ClusterState state, List<Peer> lost, List<String> pool) {
-        List<Pod> pods = readyPods(
+        List<Pod> pods = KubernetesObjects.readyPods(
                 state, service.getMetadata().getNamespace(), service.getSpec().getSelector(), lost);
         boolean balanced = LoadBalancers.hasAddress(service);
         List<PublishedPort> published = service.getSpec().getPorts().stream()
@@ -117,17 +115,5 @@ public final class TargetRules {
                 .filter(declared -> target.getStrVal().equals(declared.getName()))
                 .map(ContainerPort::getContainerPort)
                 .findFirst();
-    }
-
-    private static List<Pod> readyPods(
-            ClusterState state, String namespace, Map<String, String> selector, List<Peer> lost) {
-        return state.pods().in(namespace).stream()
-                .filter(pod -> KubernetesObjects.hasLabels(pod, selector))
-                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
-                .filter(pod -> Subnet.isAddress(
-                        Objects.requireNonNullElse(pod.getStatus().getPodIP(), "")))
-                .filter(pod -> lost.stream()
-                        .noneMatch(node -> node.name().equals(pod.getSpec().getNodeName())))
-                .toList();
     }
 }

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.LoadBalancerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,12 +130,9 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
 
     /** Returns the names of the nodes that have a ready pod of a Service, sorted. */
     public static List<String> nodesWithPods(Service service, ClusterState state, List<Peer> lost) {
-        Map<String, String> selector = service.getSpec().getSelector();
-        return state.pods().in(service.getMetadata().getNamespace()).stream()
-                .filter(pod -> !selector.isEmpty() && KubernetesObjects.hasLabels(pod, selector))
-                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+        String namespace = service.getMetadata().getNamespace();
+        return KubernetesObjects.readyPods(state, namespace, service.getSpec().getSelector(), lost).stream()
                 .map(pod -> pod.getSpec().getNodeName())
-                .filter(name -> lost.stream().noneMatch(node -> node.name().equals(name)))
                 .distinct()
                 .sorted()
                 .toList();
