@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.base.hash.Sha256;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public record Certificate(String id, List<String> hosts, String issuer, Instant 
         Secret toSecret() {
             return new SecretBuilder()
                     .withNewMetadata()
-                    .withNamespace(Routing.NAMESPACE)
+                    .withNamespace(Traefik.NAMESPACE)
                     .withName(certificate.id)
                     .withLabels(Map.of("owner", "bowline", LABEL, "true"))
                     .withAnnotations(Map.of(
@@ -69,7 +70,7 @@ public record Certificate(String id, List<String> hosts, String issuer, Instant 
 
     /** Returns the certificates in the cluster. One whose annotations were damaged counts as expired. */
     static List<Certificate> list(ClusterState state) {
-        return state.secrets().in(Routing.NAMESPACE).stream()
+        return state.secrets().in(Traefik.NAMESPACE).stream()
                 .map(Secret::getMetadata)
                 .filter(metadata -> metadata.getLabels().containsKey(LABEL))
                 .map(Certificate::parse)

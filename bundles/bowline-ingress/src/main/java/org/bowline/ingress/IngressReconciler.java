@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.ObjectIndex;
@@ -59,9 +60,9 @@ final class IngressReconciler {
     /** Traefik runs only while it is needed, because it takes memory and the ports 80 and 443. */
     private void reconcileTraefik(Routing routing, Optional<String> image, KubernetesClient api) throws IOException {
         ClusterState state = routing.state();
-        Optional<IngressClass> ingressClass = state.ingressClasses().get(Routing.TRAEFIK);
-        Optional<DaemonSet> pods = state.daemonSets().get(Routing.NAMESPACE, Routing.TRAEFIK);
-        Optional<Service> service = state.services().get(Routing.NAMESPACE, Routing.TRAEFIK);
+        Optional<IngressClass> ingressClass = state.ingressClasses().get(Traefik.NAME);
+        Optional<DaemonSet> pods = state.daemonSets().get(Traefik.NAMESPACE, Traefik.NAME);
+        Optional<Service> service = Traefik.service(state);
         if (image.isPresent()) {
             requireOwn(List.of(ingressClass, pods, service));
         }
@@ -120,7 +121,7 @@ final class IngressReconciler {
             if (!certificate.wasInstalled() && !wanted.containsAll(certificate.hosts())) {
                 // By name, because a cached Secret has the API version of bare metadata.
                 ApiCalls.run(() -> api.secrets()
-                        .inNamespace(Routing.NAMESPACE)
+                        .inNamespace(Traefik.NAMESPACE)
                         .withName(certificate.id())
                         .delete());
             }
@@ -151,19 +152,19 @@ final class IngressReconciler {
             }
         }
         for (Ingress ingress : cached.all()) {
-            if (Routing.isGenerated(ingress) && !kept.contains(ingress)) {
+            if (Traefik.isGenerated(ingress) && !kept.contains(ingress)) {
                 delete(Optional.of(ingress), api);
             }
         }
     }
 
     private void reconcileDns(Routing routing, KubernetesClient api) throws IOException {
-        Optional<Service> service = routing.state().services().get(Routing.NAMESPACE, DNS_SERVICE);
+        Optional<Service> service = routing.state().services().get(Traefik.NAMESPACE, DNS_SERVICE);
         if (!routing.settings().enabled() || !routing.settings().dns()) {
             if (service.filter(IngressReconciler::isOwn)
                     .isPresent()) { // which is deleted last, because it shows that work remains
                 ApiCalls.run(() -> api.configMaps()
-                        .inNamespace(Routing.NAMESPACE)
+                        .inNamespace(Traefik.NAMESPACE)
                         .withName("coredns-site")
                         .delete());
                 applied.remove("dns-zone.yaml");
@@ -174,7 +175,7 @@ final class IngressReconciler {
         }
         requireOwn(List.of(service));
         apply("dns-service.yaml", Map.of(), service.isPresent());
-        List<String> ofTraefik = routing.addressesOf(Routing.TRAEFIK);
+        List<String> ofTraefik = routing.addressesOf(Traefik.NAME);
         String answers = (ofTraefik.isEmpty() ? routing.addressesOf(DNS_SERVICE) : ofTraefik)
                 .stream()
                         .map(address -> "answer \"{{ .Name }} 60 IN A " + address + "\"")
@@ -188,10 +189,10 @@ final class IngressReconciler {
     /** A kubelet updates a mounted ConfigMap when the pod changes, and otherwise only after a minute or more. */
     private static void reloadDns(Routing routing, KubernetesClient api) throws IOException {
         String patch = "{\"metadata\":{\"annotations\":{\"bowline.io/zone-changed\":\"" + Instant.now() + "\"}}}";
-        for (Pod pod : routing.state().pods().in(Routing.NAMESPACE)) {
+        for (Pod pod : routing.state().pods().in(Traefik.NAMESPACE)) {
             if ("kube-dns".equals(pod.getMetadata().getLabels().get("k8s-app"))) {
                 ApiCalls.run(() -> api.pods()
-                        .inNamespace(Routing.NAMESPACE)
+                        .inNamespace(Traefik.NAMESPACE)
                         .withName(pod.getMetadata().getName())
                         .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
             }

@@ -1,15 +1,14 @@
 package org.bowline.ingress;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Reason;
+import org.bowline.driver.kubernetes.api.Traefik;
 
 /**
  * How the site's applications are reached by name.
@@ -68,7 +67,7 @@ public record IngressStatus(
         return new IngressStatus(
                 routing.settings().enabled(),
                 routing.settings().domain(),
-                routing.addressesOf(Routing.TRAEFIK),
+                routing.addressesOf(Traefik.NAME),
                 routing.addressesOf("site-dns"),
                 caFingerprint,
                 problems,
@@ -85,17 +84,11 @@ public record IngressStatus(
         if (routing.ingresses().isEmpty()) {
             return Optional.empty();
         }
-        boolean ready = routing.state()
-                .daemonSets()
-                .get(Routing.NAMESPACE, Routing.TRAEFIK)
-                .map(DaemonSet::getStatus)
-                .filter(status -> Objects.requireNonNullElse(status.getNumberReady(), 0) > 0)
-                .isPresent();
-        if (!ready) {
+        if (!Traefik.isReady(routing.state())) {
             return Optional.of(new Reason(
                     "Traefik is not ready", "If it does not start within a minute, check kubernetes:status."));
         }
-        return routing.addressesOf(Routing.TRAEFIK).isEmpty()
+        return routing.addressesOf(Traefik.NAME).isEmpty()
                 ? Optional.of(new Reason(
                         "Traefik has no address, because another Service has the port 80 or 443",
                         "Give that Service another port, or add an address to the cluster's address pool."))

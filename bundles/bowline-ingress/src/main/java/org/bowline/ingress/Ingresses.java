@@ -12,6 +12,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -82,7 +83,7 @@ public final class Ingresses implements Routes {
             KubernetesClient api = kubernetes.api();
             boolean deleted = id.matches("own-\\p{XDigit}{12}")
                     && !ApiCalls.get(() -> api.secrets()
-                                    .inNamespace(Routing.NAMESPACE)
+                                    .inNamespace(Traefik.NAMESPACE)
                                     .withName(id)
                                     .delete())
                             .isEmpty();

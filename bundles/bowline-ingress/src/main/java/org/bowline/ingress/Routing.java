@@ -18,38 +18,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /** Decides which names the site serves, and with which certificates. All methods are pure functions. */
 record Routing(ClusterState state, IngressSettings.Values settings) {
-    static final String NAMESPACE = "kube-system";
-
-    /** The name of the IngressClass, the DaemonSet and the Service. */
-    static final String TRAEFIK = "traefik";
-
-    /** The label of the Ingresses that this module creates. */
-    static final String GENERATED = "bowline.io/generated";
-
     private static final int MAX_PRIORITY = 20; // less than the length of any rule with a host name
 
     /** Returns the Ingresses for Traefik, oldest first. The API server gives the default class only to new ones. */
     List<Ingress> ingresses() {
         return state.ingresses().all().stream()
                 .filter(ingress -> settings.enabled()
-                        && !isGenerated(ingress)
-                        && classOf(ingress).equals(TRAEFIK))
+                        && !Traefik.isGenerated(ingress)
+                        && List.of("", Traefik.NAME).contains(Traefik.classOf(ingress)))
                 .sorted(Comparator.comparing(ingress -> ingress.getMetadata().getCreationTimestamp()))
                 .toList();
-    }
-
-    static boolean isGenerated(Ingress ingress) {
-        return ingress.getMetadata().getLabels().containsKey(GENERATED);
-    }
-
-    private static String classOf(Ingress ingress) {
-        return Objects.requireNonNullElse(
-                ingress.getSpec().getIngressClassName(),
-                ingress.getMetadata().getAnnotations().getOrDefault("kubernetes.io/ingress.class", TRAEFIK));
     }
 
     /** Returns the oldest Ingress of each host name, in the same order. */
@@ -63,11 +46,11 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
         return hosts;
     }
 
-    /** Returns the addresses of a load balancer in {@link #NAMESPACE}. */
+    /** Returns the addresses of a load balancer in Traefik's namespace. */
     List<String> addressesOf(String service) {
         return state
                 .services()
-                .get(NAMESPACE, service)
+                .get(Traefik.NAMESPACE, service)
                 .map(Service::getStatus)
                 .map(ServiceStatus::getLoadBalancer)
                 .stream()
@@ -108,7 +91,7 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                 .toList();
         if (!secrets.isEmpty() && !ingresses().isEmpty()) {
             // Traefik chooses among the certificates of all Ingresses. An Ingress must have a rule, which can be empty.
-            desired.add(generated(NAMESPACE, "site-certificates")
+            desired.add(generated(Traefik.NAMESPACE, "site-certificates")
                     .editSpec()
                     .withTls(secrets)
                     .addNewRule()
@@ -171,10 +154,10 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                 .withNewMetadata()
                 .withNamespace(namespace)
                 .withName(name)
-                .withLabels(Map.of(GENERATED, "true"))
+                .withLabels(Map.of(Traefik.GENERATED, "true"))
                 .endMetadata()
                 .withNewSpec()
-                .withIngressClassName(TRAEFIK)
+                .withIngressClassName(Traefik.NAME)
                 .endSpec();
     }
 }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
 import org.bowline.driver.kubernetes.api.NetworkModule;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
@@ -36,7 +37,7 @@ class IngressReconcilerApiIT implements NetworkAccess {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer();
 
-    private static final String SYSTEM = Routing.NAMESPACE;
+    private static final String SYSTEM = Traefik.NAMESPACE;
 
     private final KubernetesClient api = SERVER.client();
     private final String namespace = SERVER.newNamespace();
@@ -126,7 +127,7 @@ class IngressReconcilerApiIT implements NetworkAccess {
 
     private static List<String> servedAtTheAddress(Routing routing) {
         return routing.state().ingresses().all().stream()
-                .filter(Routing::isGenerated)
+                .filter(Traefik::isGenerated)
                 .flatMap(ingress -> ingress.getMetadata().getOwnerReferences().stream())
                 .map(OwnerReference::getName)
                 .toList();
@@ -230,7 +231,7 @@ class IngressReconcilerApiIT implements NetworkAccess {
         Service own = api.resource(new ServiceBuilder()
                         .withNewMetadata()
                         .withNamespace(SYSTEM)
-                        .withName(Routing.TRAEFIK)
+                        .withName(Traefik.NAME)
                         .endMetadata()
                         .withNewSpec()
                         .addNewPort()
@@ -259,7 +260,7 @@ class IngressReconcilerApiIT implements NetworkAccess {
                     .withMessageContaining("being terminated");
         }
 
-        assertThat(read().daemonSets().get(SYSTEM, Routing.TRAEFIK)).isPresent();
+        assertThat(read().daemonSets().get(SYSTEM, Traefik.NAME)).isPresent();
         assertThat(read().ingresses().get(SYSTEM, "site-certificates")).isPresent();
     }
 }

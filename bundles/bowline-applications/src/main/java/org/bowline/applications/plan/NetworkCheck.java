@@ -18,14 +18,13 @@ import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.status.PublishedIngress;
 import org.bowline.base.application.Requirement;
 import org.bowline.driver.kubernetes.api.NetworkOffer;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /** Compares the addresses, ports and URLs that a revision needs with those that are free. Does not block. */
 final class NetworkCheck {
-    private static final String CONTROLLER = "kube-system/traefik";
     private static final int MAX_FINDINGS = 20;
 
     private final PlanBuilder plan;
@@ -71,15 +70,13 @@ final class NetworkCheck {
         Optional<Resource> ingress = resources.stream()
                 .filter(resource -> domainOf(resource).isPresent())
                 .findFirst();
-        if (ingress.isPresent()
-                && cluster.services().get("kube-system", "traefik").isEmpty()) { // it starts on demand
-            services.add(loadBalancer("kube-system", "traefik", List.of("80/TCP", "443/TCP"), List.of()));
+        if (ingress.isPresent() && Traefik.service(cluster).isEmpty()) { // it starts on demand
+            services.add(loadBalancer(Traefik.NAMESPACE, Traefik.NAME, List.of("80/TCP", "443/TCP"), List.of()));
         }
         if (ingress.isEmpty()
                 && !plan.from().rendered().ofKind("Ingress").isEmpty()
                 && otherIngresses().isEmpty()) { // it stops
-            services.removeIf(service -> CONTROLLER.equals(service.getMetadata().getNamespace() + "/"
-                    + service.getMetadata().getName()));
+            Traefik.service(cluster).ifPresent(services::remove);
         }
         for (Resource resource : resources) {
             List<String> ports = values(resource, Requirement.Type.LOAD_BALANCER_PORT);
@@ -102,11 +99,11 @@ final class NetworkCheck {
                         "would get no address. " + conflicts.get(name) + pool);
             }
         });
-        if (ingress.isPresent() && conflicts.containsKey(CONTROLLER)) {
+        if (ingress.isPresent() && conflicts.containsKey(Traefik.SERVICE)) {
             report(
                     ingress.get(),
                     Requirement.Type.INGRESS_CLASS,
-                    "needs the ports 80 and 443 for Traefik. " + conflicts.get(CONTROLLER)
+                    "needs the ports 80 and 443 for Traefik. " + conflicts.get(Traefik.SERVICE)
                             + ". Give that Service another port, or add an address to the cluster's address pool");
         }
     }
@@ -166,9 +163,8 @@ final class NetworkCheck {
     /** Returns the Ingresses of other applications that Bowline serves. */
     private List<Ingress> otherIngresses() {
         return cluster.ingresses().all().stream()
-                .filter(other ->
-                        isForeign(other) && !other.getMetadata().getLabels().containsKey(PublishedIngress.GENERATED))
-                .filter(other -> domainOf(PublishedIngress.classOf(other)).isPresent())
+                .filter(other -> isForeign(other) && !Traefik.isGenerated(other))
+                .filter(other -> domainOf(Traefik.classOf(other)).isPresent())
                 .toList();
     }
 
@@ -193,7 +189,7 @@ final class NetworkCheck {
     }
 
     private Optional<String> domainOf(String ingressClass) {
-        return PublishedIngress.domainOf(cluster, ingressClass);
+        return Traefik.domainOf(cluster, ingressClass);
     }
 
     private boolean isForeign(HasMetadata object) {

@@ -24,6 +24,7 @@ import org.bowline.applications.status.Cause.Rank;
 import org.bowline.applications.values.Redactor;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.NetworkProblem;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +105,7 @@ record StatusBuilder(
                 .anyMatch(service -> !service.links(cluster.nodes()).isEmpty());
         boolean hasIngress = !current.rendered().ofKind("Ingress").isEmpty();
         if (hasIngress) {
-            ownServices.add("kube-system/traefik");
+            ownServices.add(Traefik.SERVICE);
         }
         List<Cause> causes = new ArrayList<>();
         for (Node node : cluster.nodes()) {

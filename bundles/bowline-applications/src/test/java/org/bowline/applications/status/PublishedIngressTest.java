@@ -60,7 +60,8 @@ class PublishedIngressTest {
     void portsThatAnotherServiceHasAreReportedButDoNotBlockARollout() {
         Service refused = Fixtures.object(Service.class, """
                 metadata: {name: traefik, namespace: kube-system}
-                status: {conditions: [{type: bowline.io/AddressAssigned, status: "False"}]}""");
+                spec: {type: LoadBalancer}
+                status: {conditions: [{type: bowline.io/AddressAssigned, status: "False", message: Port 80 is in use}]}""");
         ingress.setStatus(null);
 
         PublishedIngress published = new PublishedIngress(ingress, ClusterState.of(traefik, ready, refused));
