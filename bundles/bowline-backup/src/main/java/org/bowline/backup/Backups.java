@@ -31,7 +31,9 @@ import org.bowline.api.plan.Plan;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
+import org.bowline.base.thread.Bindings;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -83,11 +85,12 @@ public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
 
+    final BackupParts parts;
     private final Host host;
     private final Group group;
     private final Audit audit;
     private final Optional<Runnable> restart;
-    private final BackupParts parts;
+    private final Bindings bindings = new Bindings();
     private final RestorePlanner planner;
     private final Path folder;
     private final ReentrantLock restoring = new ReentrantLock();
@@ -121,12 +124,12 @@ public final class Backups {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void addPart(BackupPart part) {
-        parts.add(part);
+    void bindPart(ServiceReference<BackupPart> reference, BackupPart part) {
+        bindings.bind(reference, () -> parts.add(part), () -> parts.remove(part));
     }
 
-    void removePart(BackupPart part) {
-        parts.remove(part);
+    void unbindPart(ServiceReference<BackupPart> reference) {
+        bindings.unbind(reference);
     }
 
     /** Signals the launcher after one second, which leaves time to send the response. */

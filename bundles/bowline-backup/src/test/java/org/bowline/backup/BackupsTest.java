@@ -176,7 +176,7 @@ class BackupsTest {
 
     @Test
     void aBackupThatAModuleCannotStartFromIsRefused() throws IOException {
-        old.backups.removePart(IDENTITY);
+        old.backups.parts.remove(IDENTITY);
         AtomicFiles.deleteTree(old.base.resolve("data/identity"));
         byte[] backup = backup(false);
         old.close();
@@ -186,7 +186,7 @@ class BackupsTest {
 
     @Test
     void aPartIsBackedUpAndRestoredWithoutItsModule() throws Exception {
-        old.backups.addPart(PLUGIN);
+        old.backups.parts.add(PLUGIN);
         old.write("data/hello/greetings", "moin");
         old.start(IDENTITY, STORE); // the backup module is replaced too
         byte[] backup = backup(false);
@@ -202,7 +202,7 @@ class BackupsTest {
 
     @Test
     void aPartWithoutItsModuleNeverReplacesADirectory() throws Exception {
-        old.backups.addPart(PLUGIN);
+        old.backups.parts.add(PLUGIN);
         fresh.write("data/hello/greetings", "own");
         byte[] backup = backup(false);
         old.close();
@@ -212,7 +212,7 @@ class BackupsTest {
 
     @Test
     void aBackupWithContentIsRefusedWhileTheContentModuleIsReplaced() throws IOException {
-        old.backups.removePart(STORE);
+        old.backups.parts.remove(STORE);
 
         assertThatThrownBy(() -> backup(true))
                 .isInstanceOfSatisfying(

@@ -82,7 +82,7 @@ final class Machine implements Closeable {
 
     void start(BackupPart... parts) throws Exception {
         backups = module.call();
-        Stream.of(parts).forEach(backups::addPart);
+        Stream.of(parts).forEach(backups.parts::add);
     }
 
     SiteRestoreLog restores() throws IOException {

@@ -56,8 +56,8 @@ class SiteBackupTest {
         fresh = new Machine("fresh", folder, network, new MemoryGroup.World());
         old.write("data/identity/host.key", "key");
         old.write("data/volumes/rows", "secret".repeat(30_000));
-        old.backups.addPart(VOLUMES);
-        fresh.backups.addPart(VOLUMES);
+        old.backups.parts.add(VOLUMES);
+        fresh.backups.parts.add(VOLUMES);
         key = Age.generate();
         backup = write(BackupScope.SITE, Age.generate().publicKey(), key.publicKey());
         old.close();
@@ -197,11 +197,11 @@ class SiteBackupTest {
     void aBackupIsVerifiedOnlyIfItsModulesAcceptTheirFiles() {
         Audit.Work verify = () ->
                 fresh.backups.verify(new ByteArrayInputStream(backup), new RestoreOptions(true, key.privateKey(), ""));
-        fresh.backups.removePart(VOLUMES);
+        fresh.backups.parts.remove(VOLUMES);
         assertRefused(verify, Refusal.BEING_UPDATED);
 
         AtomicInteger closed = new AtomicInteger();
-        fresh.backups.addPart(new FailingPart(Set.of(), new IOException(), closed));
+        fresh.backups.parts.add(new FailingPart(Set.of(), new IOException(), closed));
         assertThatThrownBy(verify::run).hasMessageContaining("rows=secret");
         assertThat(closed).hasValue(1);
     }
@@ -270,7 +270,7 @@ class SiteBackupTest {
     void aSiteBackupIsNeverUnencryptedOrIncomplete() {
         assertRefused(() -> write(BackupScope.SITE), Backups.NO_KEY);
         assertRefused(() -> restore(write(BackupScope.CONTENT), true, ""), Backups.RESTORE_FAILED);
-        old.backups.removePart(VOLUMES);
+        old.backups.parts.remove(VOLUMES);
         assertRefused(() -> write(BackupScope.SITE, key.publicKey()), Refusal.BEING_UPDATED);
     }
 

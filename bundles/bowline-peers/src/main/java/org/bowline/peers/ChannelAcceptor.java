@@ -16,7 +16,9 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.Transport;
 import org.bowline.base.connection.LogRateLimiter;
+import org.bowline.base.thread.Bindings;
 import org.bowline.base.thread.ThreadPools;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -36,6 +38,8 @@ import org.slf4j.LoggerFactory;
 public final class ChannelAcceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelAcceptor.class);
 
+    private final Bindings handlerBindings = new Bindings();
+    private final Bindings transportBindings = new Bindings();
     private final Trust trust;
     private final ChannelRegistry registry;
     private final KnownAddresses knownAddresses;
@@ -85,6 +89,14 @@ public final class ChannelAcceptor {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindTransport(ServiceReference<Transport> reference, Transport transport) {
+        transportBindings.bind(reference, () -> addTransport(transport), () -> removeTransport(transport));
+    }
+
+    void unbindTransport(ServiceReference<Transport> reference) {
+        transportBindings.unbind(reference);
+    }
+
     void addTransport(Transport transport) {
         TransportListener listener =
                 new TransportListener(transport, channel -> accepted(channel, transport), registry);
@@ -108,6 +120,14 @@ public final class ChannelAcceptor {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindHandler(ServiceReference<ProtocolHandler> reference, ProtocolHandler handler) {
+        handlerBindings.bind(reference, () -> addHandler(handler), () -> removeHandler(handler));
+    }
+
+    void unbindHandler(ServiceReference<ProtocolHandler> reference) {
+        handlerBindings.unbind(reference);
+    }
+
     void addHandler(ProtocolHandler handler) {
         handlers.add(0, handler); // if a handler is registered twice, the newer one wins
     }

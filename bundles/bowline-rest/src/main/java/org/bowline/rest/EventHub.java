@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.bowline.base.thread.Bindings;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.rest.WatchedSource.Topic;
 import org.bowline.spi.rest.ApiJson;
@@ -27,6 +28,7 @@ import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic.Audience;
 import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -77,6 +79,7 @@ public final class EventHub {
         }
     }
 
+    private final Bindings bindings = new Bindings();
     private final List<EventSource> sources = new CopyOnWriteArrayList<>();
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
     private final LongSupplier nanos;
@@ -105,6 +108,14 @@ public final class EventHub {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindSource(ServiceReference<EventSource> reference, EventSource source) {
+        bindings.bind(reference, () -> addSource(source), () -> removeSource(source));
+    }
+
+    void unbindSource(ServiceReference<EventSource> reference) {
+        bindings.unbind(reference);
+    }
+
     void addSource(EventSource source) {
         sources.add(source);
         changes.release();

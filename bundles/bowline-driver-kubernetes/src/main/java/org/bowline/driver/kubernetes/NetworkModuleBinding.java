@@ -1,10 +1,12 @@
 package org.bowline.driver.kubernetes;
 
 import java.util.stream.Stream;
+import org.bowline.base.thread.Bindings;
 import org.bowline.driver.kubernetes.api.NetworkModule;
 import org.bowline.driver.kubernetes.network.NetworkModules;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -16,6 +18,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
         immediate = true,
         service = {})
 public final class NetworkModuleBinding {
+    private final Bindings bindings = new Bindings();
     private final NetworkModules modules;
 
     @Activate
@@ -24,12 +27,13 @@ public final class NetworkModuleBinding {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void addModule(NetworkModule module) {
-        modules.add(module, FrameworkUtil.getBundle(module.getClass()).getSymbolicName());
+    void bindModule(ServiceReference<NetworkModule> reference, NetworkModule module) {
+        String bundle = FrameworkUtil.getBundle(module.getClass()).getSymbolicName();
+        bindings.bind(reference, () -> modules.add(module, bundle), () -> modules.remove(module));
     }
 
-    void removeModule(NetworkModule module) {
-        modules.remove(module);
+    void unbindModule(ServiceReference<NetworkModule> reference) {
+        bindings.unbind(reference);
     }
 
     /** Returns whether a bundle with the symbolic name is installed, in any state. */

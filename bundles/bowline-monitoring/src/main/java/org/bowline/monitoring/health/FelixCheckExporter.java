@@ -7,7 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.felix.hc.api.Result;
 import org.bowline.api.peers.HealthCheck;
+import org.bowline.base.thread.Bindings;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -24,6 +26,7 @@ public final class FelixCheckExporter {
     /** The service property that marks the services registered by this class. */
     static final String MARK = "bowline.check";
 
+    private final Bindings bindings = new Bindings();
     private final BundleContext context;
     private final Map<HealthCheck, ServiceRegistration<?>> exported = new ConcurrentHashMap<>();
 
@@ -33,6 +36,14 @@ public final class FelixCheckExporter {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindCheck(ServiceReference<HealthCheck> reference, HealthCheck check) {
+        bindings.bind(reference, () -> addCheck(check), () -> removeCheck(check));
+    }
+
+    void unbindCheck(ServiceReference<HealthCheck> reference) {
+        bindings.unbind(reference);
+    }
+
     void addCheck(HealthCheck check) {
         if (!(check instanceof FelixCheck)) {
             String[] tags =

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.bowline.api.peers.HealthCheck;
+import org.bowline.base.thread.Bindings;
 import org.bowline.base.thread.ThreadPools;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
@@ -22,6 +23,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
  */
 @Component(service = {})
 public final class FelixCheckImporter {
+    private final Bindings bindings = new Bindings();
     private final BundleContext context;
     private final ExecutorService threads = ThreadPools.queued("bowline-health-check", 4);
     private final Map<ServiceReference<?>, ServiceRegistration<?>> imported = new ConcurrentHashMap<>();
@@ -35,14 +37,17 @@ public final class FelixCheckImporter {
             target = "(!(" + FelixCheckExporter.MARK + "=*))",
             cardinality = ReferenceCardinality.MULTIPLE,
             policy = ReferencePolicy.DYNAMIC)
-    void addCheck(
-            org.apache.felix.hc.api.HealthCheck check, ServiceReference<?> service, Map<String, Object> properties) {
+    void bindCheck(
+            ServiceReference<?> reference, org.apache.felix.hc.api.HealthCheck check, Map<String, Object> properties) {
         FelixCheck adapted = new FelixCheck(check::execute, properties, threads, System::nanoTime);
-        imported.put(service, context.registerService(HealthCheck.class, adapted, null));
+        bindings.bind(
+                reference,
+                () -> imported.put(reference, context.registerService(HealthCheck.class, adapted, null)),
+                () -> Optional.ofNullable(imported.remove(reference)).ifPresent(ServiceRegistration::unregister));
     }
 
-    void removeCheck(ServiceReference<?> service) {
-        Optional.ofNullable(imported.remove(service)).ifPresent(ServiceRegistration::unregister);
+    void unbindCheck(ServiceReference<?> reference) {
+        bindings.unbind(reference);
     }
 
     @Deactivate

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bowline.base.thread.Bindings;
 import org.bowline.spi.metrics.MetricSource;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -16,6 +17,7 @@ import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
 import org.bowline.spi.rest.Routes;
 import org.jspecify.annotations.Nullable;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,6 +35,7 @@ public final class MetricsRoutes implements Routes {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsRoutes.class);
 
     private final Supplier<Stream<String>> declared;
+    private final Bindings bindings = new Bindings();
 
     /** The name of the module that provides each source. */
     final Map<MetricSource, String> sources = new ConcurrentHashMap<>();
@@ -54,16 +57,14 @@ public final class MetricsRoutes implements Routes {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void addSource(MetricSource source, ServiceReference<MetricSource> service) {
-        sources.put(
-                source,
-                module(
-                        service.getProperty(MetricSource.MODULE),
-                        service.getBundle().getSymbolicName()));
+    void bindSource(ServiceReference<MetricSource> reference, MetricSource source) {
+        String bundle = FrameworkUtil.getBundle(source.getClass()).getSymbolicName();
+        String module = module(reference.getProperty(MetricSource.MODULE), bundle);
+        bindings.bind(reference, () -> sources.put(source, module), () -> sources.remove(source));
     }
 
-    void removeSource(MetricSource source) {
-        sources.remove(source);
+    void unbindSource(ServiceReference<MetricSource> reference) {
+        bindings.unbind(reference);
     }
 
     private static String module(@Nullable Object property, String bundle) {

@@ -17,11 +17,13 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.StartupProblem;
 import org.bowline.api.group.Group;
+import org.bowline.base.thread.Bindings;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
 import org.bowline.spi.rest.Routes;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -52,6 +54,7 @@ public final class ApiServlet extends HttpServlet {
     /** The HTTP methods that do not modify anything. */
     public static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS");
 
+    private final Bindings bindings = new Bindings();
     private final RouteTable table;
     private final StreamLimits streams = new StreamLimits();
 
@@ -77,12 +80,12 @@ public final class ApiServlet extends HttpServlet {
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
-    void addRoutes(Routes routes) {
-        table.add(routes);
+    void bindRoutes(ServiceReference<Routes> reference, Routes routes) {
+        bindings.bind(reference, () -> table.add(routes), () -> table.remove(routes));
     }
 
-    void removeRoutes(Routes routes) {
-        table.remove(routes);
+    void unbindRoutes(ServiceReference<Routes> reference) {
+        bindings.unbind(reference);
     }
 
     @Override
@@ -94,7 +97,7 @@ public final class ApiServlet extends HttpServlet {
                 client.forbidden().accept(e);
             }
             trySend(Problem.of(e), response);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | LinkageError e) { // a hot update can make a class unavailable
             fail(request, response, e);
         }
         if (!SAFE.contains(request.getMethod())) { // safe methods have no body, and may still be streaming a response
@@ -102,7 +105,7 @@ public final class ApiServlet extends HttpServlet {
         }
     }
 
-    private static void fail(HttpServletRequest request, HttpServletResponse response, Exception cause)
+    private static void fail(HttpServletRequest request, HttpServletResponse response, Throwable cause)
             throws IOException {
         if (RequestBody.broken(request)) {
             LOG.debug("{} {}: the request body was truncated", request.getMethod(), path(request), cause);

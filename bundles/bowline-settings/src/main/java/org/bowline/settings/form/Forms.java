@@ -15,6 +15,8 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.settings.SettingsForm;
+import org.bowline.base.thread.Bindings;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -30,6 +32,7 @@ public final class Forms {
 
     private static final Logger LOG = LoggerFactory.getLogger(Forms.class);
 
+    private final Bindings bindings = new Bindings();
     private final ChangeListeners listeners = new ChangeListeners();
     private final LongSupplier nanoTime;
     private final long started;
@@ -48,8 +51,16 @@ public final class Forms {
         BuiltInForms.ALL.forEach(this::addForm);
     }
 
-    /** Adds a form. If its PID is already registered, the form is used only after the earlier one is removed. */
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    void bindForm(ServiceReference<SettingsForm> reference, SettingsForm form) {
+        bindings.bind(reference, () -> addForm(form), () -> removeForm(form));
+    }
+
+    void unbindForm(ServiceReference<SettingsForm> reference) {
+        bindings.unbind(reference);
+    }
+
+    /** Adds a form. If its PID is already registered, the form is used only after the earlier one is removed. */
     public void addForm(SettingsForm service) {
         synchronized (this) {
             try {
