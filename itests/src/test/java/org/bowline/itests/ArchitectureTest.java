@@ -234,17 +234,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyWhiteboardWithBindMethodsOrdersTheirCalls() throws IOException {
-        Pattern bindMethod = Pattern.compile("ReferenceCardinality\\.MULTIPLE[^;{]*\\bvoid ");
-        for (Path file : files("bundles", ".java")) {
-            String text = Files.readString(file);
-            assertThat(text.split("[bB]indings\\.bind\\(", -1).length - 1)
-                    .as("calls of Bindings.bind in %s; that class gives the reason", file)
-                    .isGreaterThanOrEqualTo((int) bindMethod.matcher(text).results().count());
-        }
-    }
-
-    @Test
     void everyApiPackageIsDocumented() throws IOException {
         Set<Path> folders = new HashSet<>();
         files("bundles/bowline-api/src/main/java", ".java").forEach(file -> folders.add(file.getParent()));

@@ -34,6 +34,7 @@ public final class FelixCheckImporter {
     }
 
     @Reference(
+            service = org.apache.felix.hc.api.HealthCheck.class,
             target = "(!(" + FelixCheckExporter.MARK + "=*))",
             cardinality = ReferenceCardinality.MULTIPLE,
             policy = ReferencePolicy.DYNAMIC)

@@ -17,7 +17,6 @@ import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
 import org.bowline.spi.rest.Routes;
 import org.jspecify.annotations.Nullable;
-import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -58,13 +57,17 @@ public final class MetricsRoutes implements Routes {
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     void bindSource(ServiceReference<MetricSource> reference, MetricSource source) {
-        String bundle = FrameworkUtil.getBundle(source.getClass()).getSymbolicName();
-        String module = module(reference.getProperty(MetricSource.MODULE), bundle);
-        bindings.bind(reference, () -> sources.put(source, module), () -> sources.remove(source));
+        bindings.bind(reference, () -> sources.put(source, module(reference)), () -> sources.remove(source));
     }
 
     void unbindSource(ServiceReference<MetricSource> reference) {
         bindings.unbind(reference);
+    }
+
+    private static String module(ServiceReference<MetricSource> reference) {
+        return module(
+                reference.getProperty(MetricSource.MODULE),
+                reference.getBundle().getSymbolicName());
     }
 
     private static String module(@Nullable Object property, String bundle) {
