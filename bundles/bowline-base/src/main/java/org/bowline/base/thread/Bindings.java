@@ -29,11 +29,15 @@ public final class Bindings {
      * Adds a service, unless it has been bound or unbound before.
      *
      * @param reference the service's {@code ServiceReference}, which is never reused
-     * @param remove runs once, when the service has been both added and unbound
+     * @param remove runs once, when the service has been both added and unbound, even if adding it failed
      */
     public void bind(Object reference, Runnable add, Runnable remove) {
-        if (states.putIfAbsent(reference, new Adding()) == null) {
+        if (states.putIfAbsent(reference, new Adding()) != null) {
+            return;
+        }
+        try {
             add.run();
+        } finally {
             if (!states.replace(reference, new Adding(), new Added(remove))) {
                 remove.run();
             }

@@ -1,6 +1,7 @@
 package org.bowline.base.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -42,5 +43,17 @@ class BindingsTest {
         bindings.bind(reference, add, () -> calls.add("remove"));
 
         assertThat(calls).containsExactly("add", "remove");
+    }
+
+    @Test
+    void aServiceThatWasAddedOnlyInPartIsRemoved() {
+        Runnable add = () -> {
+            throw new IllegalStateException();
+        };
+        assertThatIllegalStateException().isThrownBy(() -> bindings.bind(reference, add, () -> calls.add("remove")));
+
+        bindings.unbind(reference);
+
+        assertThat(calls).containsExactly("remove");
     }
 }
