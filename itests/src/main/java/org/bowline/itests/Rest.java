@@ -24,7 +24,8 @@ import org.bowline.base.json.Json;
  * A client for one agent's REST API that authenticates with an API token. It trusts any certificate, so use it only for
  * agents that this process started.
  *
- * <p>Thread-safe. Every call blocks until the response arrives. The default timeout is two minutes.
+ * <p>Thread-safe. Every call blocks until the response arrives. The default timeout is two minutes. Each MiB of a
+ * request's body adds a second.
  */
 public final class Rest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -175,7 +176,7 @@ public final class Rest {
 
     private HttpRequest request(String method, String path, BodyPublisher body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
-                .timeout(limit)
+                .timeout(limit.plusSeconds(Math.max(0, body.contentLength()) >> 20))
                 .header("Accept", "application/json")
                 .header("Content-Type", contentType(method))
                 .method(method, body);
