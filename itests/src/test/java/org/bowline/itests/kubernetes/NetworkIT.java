@@ -2,10 +2,13 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.bowline.itests.Site;
 import org.bowline.itests.kubernetes.Connections.Attempt;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -209,10 +213,31 @@ class NetworkIT extends NetworkScenario {
 
     @Test
     @Order(7)
-    void everythingIsRestoredAfterAFirewallReload() throws IOException {
-        send("create", List.of(object("NetworkPolicy", "default", "database", Map.of(), FROM_CLIENTS)));
-        awaitClosed(web.network(), database.address(), 80);
+    void aNewPolicyAppliesToOpenConnections() throws IOException {
+        try (ServerSocket listener = database.network().call(() -> new ServerSocket(90));
+                Socket client = web.network().call(() -> new Socket(database.address(), 90));
+                Socket server = listener.accept()) {
+            assertThat(transmit(client, server, Site.TIMEOUT)).isEqualTo(1);
 
+            send("create", List.of(object("NetworkPolicy", "default", "database", Map.of(), FROM_CLIENTS)));
+            awaitClosed(web.network(), database.address(), 80);
+
+            Duration silence = Duration.ofSeconds(1);
+            assertThatThrownBy(() -> transmit(client, server, silence)).isInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(() -> transmit(server, client, silence)).isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    /** Sends the byte 1, and returns what arrives. */
+    private static int transmit(Socket from, Socket to, Duration timeout) throws IOException {
+        from.getOutputStream().write(1);
+        to.setSoTimeout((int) timeout.toMillis());
+        return to.getInputStream().read();
+    }
+
+    @Test
+    @Order(8)
+    void everythingIsRestoredAfterAFirewallReload() throws IOException {
         site.on(edge(1), "nft flush ruleset");
         site.on(edge(2), "nft flush ruleset");
 
@@ -224,7 +249,7 @@ class NetworkIT extends NetworkScenario {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void withoutAgentsPodsStartButInheritNothing() throws IOException {
         TestPod client = start("default", "client", edge(2));
         awaitOpen(client.network(), database.address(), 80);
@@ -252,26 +277,25 @@ class NetworkIT extends NetworkScenario {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aHostThatRoutedBeforeItsBootStillRoutes() throws IOException {
         site.powerOff(edge(2));
         site.host(edge(2)).powerOn();
         site.on(edge(2), "sysctl -qw net.ipv4.ip_forward=1");
         site.startAgent(edge(2));
+        servers.listen(NetworkNamespace.ofPod(site.lab(), "default/web"), PORTS); // the health checks connect to it
         awaitHealthy(2);
 
         assertThat(site.on(edge(2), "nft list chain ip bowline close-forwarding"))
                 .doesNotContainPattern("(?m)^\\s*drop$");
         stranger.run("ip route replace default via " + address(2));
-        NetworkNamespace restarted = NetworkNamespace.ofPod(site.lab(), "default/web");
-        servers.listen(restarted, PORTS);
         awaitOpen(lan, site.virtualIp(), 8080);
         assertThat(connect(lan, get("pod web").at("/status/podIP").asText(), 80))
                 .isEmpty();
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void withoutTheModuleTheStatusSaysThatPoliciesAreNotEnforced() throws IOException {
         shell(edge(1), "bundle:stop org.bowline.network.policy");
         eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
@@ -285,7 +309,7 @@ class NetworkIT extends NetworkScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void deletingTheClusterRestoresTheHosts() throws IOException {
         shell(edge(1), "cluster:delete -y --wait 300");
 
