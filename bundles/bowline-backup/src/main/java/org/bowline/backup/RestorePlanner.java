@@ -228,7 +228,10 @@ final class RestorePlanner {
                         .formatted(backup.others()),
                 "A Kubernetes cluster returns on this host with its applications and volumes%s. All changes since the backup are lost."
                         .formatted(virtualIp.isEmpty() ? "" : ", at the virtual IP " + virtualIp),
-                "Afterwards, link new hosts and add them to the cluster.");
+                "Afterwards, link new hosts and add them to the cluster."
+                        + (options.virtualIp().isEmpty()
+                                ? ""
+                                : " If the cluster has an address pool in the old network, change that too."));
     }
 
     private static String inGroup(BackupManifest backup) {

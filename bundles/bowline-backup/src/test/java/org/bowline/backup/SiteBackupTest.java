@@ -222,6 +222,15 @@ class SiteBackupTest {
     }
 
     @Test
+    void thePlanForANewVirtualIpMentionsTheAddressPool() throws Exception {
+        byte[] backup = write(BackupScope.SITE, key.publicKey());
+        RestoreOptions options = new RestoreOptions(true, key.privateKey(), "127.0.0.100");
+
+        assertThat(fresh.backups.plan(new ByteArrayInputStream(backup), options).changes())
+                .anyMatch(change -> change.toString().contains("address pool"));
+    }
+
+    @Test
     void incompleteBackupsNeverExpireTheLastCompleteOne(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
         String complete = directory.add(1, out -> out.write(1), in -> List.of()).name();
