@@ -25,9 +25,11 @@ import org.bowline.kubernetes.client.api.ClusterState;
  * https://kubernetes.io/docs/concepts/services-networking/network-policies/.
  *
  * <p>Each direction has a base chain, so a connection must be accepted by both. It leads from an isolated pod to one
- * chain for its combination of policies, and from there to one chain for each policy. Every packet is checked, so a
- * change also ends the open connections that it forbids. The traffic between a pod and its own node is not forwarded,
- * and is therefore always allowed.
+ * chain for its combination of policies, and from there to one chain for each policy. The traffic between a pod and its
+ * own node is not forwarded, and is therefore always allowed.
+ *
+ * <p>An allowed connection gets a mark, with which its later packets skip the rules. The plug-in derives the marks from
+ * the rules, so a change also ends the open connections that it forbids.
  */
 final class RulesetCompiler {
     /** The plug-in fills the sets. An unknown address belongs to another pod than these rules assume. */
@@ -39,18 +41,30 @@ final class RulesetCompiler {
             """;
 
     /**
+     * Each direction sets a mark of its own, because the rules can be replaced while a packet is between the two base
+     * chains. The mark of another program is left alone.
+     */
+    private static final String MARKS = """
+            chain allow-ingress {
+            ct mark 0 ct mark set $ingress_checked accept
+            ct mark & $mark_mask == $mark_prefix ct mark set $ingress_checked
+            accept
+            }
+            chain allow-egress {
+            ct mark $ingress_checked ct mark set $checked
+            accept
+            }
+            """;
+
+    /**
      * Without a connection, a packet would match no rule. A broadcast, which ends in 255 in a node's subnet, would
      * reach all pods of the node.
      */
     private static final String GUARD = """
-            chain guard {
-            type filter hook forward priority 1
             oifname "cni-bowline" ct state { invalid, untracked } drop
             iifname "cni-bowline" ct state { invalid, untracked } drop
             oifname "cni-bowline" ip daddr & 0.0.0.255 == 0.0.0.255 drop
-            oifname "cni-bowline" ip daddr 224.0.0.0/4 drop
-            }
-            """;
+            oifname "cni-bowline" ip daddr 224.0.0.0/4 drop""";
 
     private final ClusterState state;
     private final Map<String, String> gateways;
@@ -96,7 +110,7 @@ final class RulesetCompiler {
         StringBuilder text =
                 new StringBuilder(describeNamespaces()).append(Ruleset.CLEAR).append(HEAD);
         sets.forEach((definition, name) -> text.append("set %s { %s }\n".formatted(name, definition)));
-        text.append(chains).append(GUARD).append("}\n");
+        text.append(MARKS).append(chains).append("}\n");
         return new Ruleset(text.toString(), describePods(true));
     }
 
@@ -119,7 +133,7 @@ final class RulesetCompiler {
         for (Direction.Rule rule : direction.rulesOf(policy)) {
             List<String> ports = portMatches(rule.ports());
             for (String peer : peerMatches(rule.peers(), policy.getMetadata().getNamespace(), direction)) {
-                ports.forEach(port -> rules.add(port + peer + "accept"));
+                ports.forEach(port -> rules.add(port + peer + allow(direction)));
             }
         }
         return rules;
@@ -203,24 +217,34 @@ final class RulesetCompiler {
             Optional<String> address = pods.addressOf(pod);
             if (policies != null && address.isPresent()) {
                 verdicts.add(address.get() + " : goto "
-                        + combinations.computeIfAbsent(policies, key -> addCombination(key, itself)));
+                        + combinations.computeIfAbsent(policies, key -> addCombination(key, itself, direction)));
             }
         }
         List<String> rules = new ArrayList<>(List.of(
                 "type filter hook forward priority " + (direction == Direction.INGRESS ? 2 : 3),
-                "ct state related accept",
-                direction.subject() + " @closed-" + direction + " drop"));
+                "ct mark $checked accept"));
+        if (direction == Direction.INGRESS) {
+            rules.add(GUARD);
+        }
+        rules.add("ct state related accept"); // an ICMP error must not mark the connection that it is about
+        rules.add(direction.subject() + " @closed-" + direction + " drop");
         if (!verdicts.isEmpty()) {
             rules.add(
                     "%1$s != @unknown %1$s vmap { %2$s }".formatted(direction.subject(), String.join(", ", verdicts)));
         }
+        rules.add("iifname \"cni-bowline\" " + allow(direction));
+        rules.add("oifname \"cni-bowline\" " + allow(direction));
         addChain(direction.toString(), rules);
     }
 
-    private String addCombination(List<String> policies, String itself) {
+    private static String allow(Direction direction) {
+        return "goto allow-" + direction;
+    }
+
+    private String addCombination(List<String> policies, String itself, Direction direction) {
         List<String> rules = new ArrayList<>();
         policies.forEach(chain -> rules.add("jump " + chain));
-        rules.add(Direction.CLIENT + " . " + Direction.SERVER + " @" + itself + " accept");
+        rules.add(Direction.CLIENT + " . " + Direction.SERVER + " @" + itself + " " + allow(direction));
         rules.add("drop");
         return addChain("pods", rules);
     }

@@ -28,6 +28,16 @@ lock() {
 
 has_table() { nft list tables | grep -qx "table $table"; }
 
+# The marks of allowed connections come from a hash of the rules, so that any change invalidates them.
+define_marks() {
+    hash=$(sha256sum <$state/next.nft | cut -c 1-7)
+    prefix=0xb0000000
+    echo "define mark_mask = 0xf0000000"
+    echo "define mark_prefix = $prefix"
+    echo "define ingress_checked = $((prefix | 0x$hash & ~1))"
+    echo "define checked = $((prefix | 0x$hash | 1))"
+}
+
 # Each file in addresses/ is named after an address, and contains: CONTAINER UID NAMESPACE ADDRESS
 apply() {
     find $state/addresses -type f -exec cat {} + | sort | awk -v table="$table" '
@@ -44,7 +54,8 @@ apply() {
             if ($2 in address ? pod_egress[$2] : egress[$3]) add("closed-egress")
         }' $state/ruleset - >$state/next.nft || return
     if ! cmp -s $state/next.nft $state/applied.nft || ! has_table; then
-        nft -f $state/next.nft >&2 || return
+        { define_marks && cat $state/next.nft; } >$state/input.nft || return
+        nft -f $state/input.nft >&2 || return
         mv $state/next.nft $state/applied.nft
     fi
 }
