@@ -77,7 +77,9 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
         Optional<String> virtualIp = spec.config().virtualIp();
         if (virtualIp.isPresent()) {
             List<String> pool = spec.config().addressPool();
-            Optional<Subnet> lan = Lan.of(spec.self().address()).map(Lan::subnet);
+            Optional<Subnet> lan = pool.isEmpty()
+                    ? Optional.empty()
+                    : Lan.of(spec.self().address()).map(Lan::subnet);
             List<String> spare = pool.stream()
                     .filter(ip -> lan.isPresent() && lan.get().contains(ip))
                     .toList();
