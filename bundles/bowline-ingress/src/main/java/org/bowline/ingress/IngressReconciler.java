@@ -35,7 +35,7 @@ import org.bowline.kubernetes.client.api.ObjectIndex;
  * the cache, and each step can be repeated. Not thread-safe; calls block on the API server.
  */
 final class IngressReconciler {
-    private static final String DNS_SERVICE = "site-dns";
+    static final String DNS_SERVICE = "site-dns";
 
     private final NetworkAccess network;
     private final Map<String, String> applied = new HashMap<>(); // the last text of each template
@@ -65,8 +65,6 @@ final class IngressReconciler {
         Optional<Service> service = Traefik.service(state);
         if (image.isPresent()) {
             requireOwn(List.of(ingressClass, pods, service));
-        }
-        if (image.isPresent()) {
             apply("class.yaml", Map.of("domain", routing.settings().domain()), ingressClass.isPresent());
         } else {
             delete(ingressClass.filter(IngressReconciler::isOwn), api);

@@ -68,7 +68,7 @@ public record IngressStatus(
                 routing.settings().enabled(),
                 routing.settings().domain(),
                 routing.addressesOf(Traefik.NAME),
-                routing.addressesOf("site-dns"),
+                routing.addressesOf(IngressReconciler.DNS_SERVICE),
                 caFingerprint,
                 problems,
                 hosts,
