@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
 import org.bowline.api.settings.SettingsForm;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
@@ -67,7 +68,7 @@ public final class IngressSettings implements SettingsForm {
 
         /** Returns whether a host name, which may start with {@code *.}, is in the domain. */
         boolean covers(String host) {
-            return host.equals(domain) || host.endsWith("." + domain);
+            return Traefik.isInDomain(host, domain);
         }
     }
 

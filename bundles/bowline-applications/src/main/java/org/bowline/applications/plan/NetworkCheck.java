@@ -152,7 +152,7 @@ final class NetworkCheck {
                                             needs,
                                             other.getMetadata().getNamespace(),
                                             other.getMetadata().getName()));
-                } else if (!host.isEmpty() && !("." + host).endsWith("." + domain.get())) {
+                } else if (!host.isEmpty() && !Traefik.isInDomain(host, domain.get())) {
                     warn("%s is outside the site's domain %s, so HTTPS needs a certificate of your own"
                             .formatted(DisplayName.sanitise(host, 100), domain.get()));
                 }

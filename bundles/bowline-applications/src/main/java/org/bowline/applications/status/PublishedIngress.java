@@ -53,7 +53,7 @@ public record PublishedIngress(Ingress ingress, ClusterState cluster) {
             return address().map(ip -> "http://" + ip);
         }
         boolean tls = Traefik.domainOf(cluster, Traefik.classOf(ingress))
-                        .filter(domain -> ("." + host).endsWith("." + domain))
+                        .filter(domain -> Traefik.isInDomain(host, domain))
                         .isPresent()
                 || ingress.getSpec().getTls().stream()
                         .anyMatch(entry -> entry.getHosts().contains(host));

@@ -62,6 +62,11 @@ public final class Traefik {
                 .findFirst();
     }
 
+    /** Returns whether a host name, which may start with {@code *.}, is in the site's domain. */
+    public static boolean isInDomain(String host, String domain) {
+        return host.equals(domain) || host.endsWith("." + domain);
+    }
+
     /** Returns the class of an Ingress, or an empty string if it names none. */
     public static String classOf(Ingress ingress) {
         return Objects.requireNonNullElse(
