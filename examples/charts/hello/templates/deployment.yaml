@@ -30,6 +30,9 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+          resources:
+            # Without a CPU request, a busy node can pause the pod until its queue of connections overflows.
+            requests: {cpu: 100m, memory: 16Mi}
           readinessProbe:
             httpGet:
               port: http

@@ -49,6 +49,9 @@ spec:
           ports:
             - name: postgresql
               containerPort: 5432
+          resources:
+            # A node that runs out of memory first evicts the pods that use more than they request.
+            requests: {cpu: 100m, memory: 128Mi}
           readinessProbe:
             exec:
               command: [pg_isready, --host=127.0.0.1, --username=guestbook, --dbname=postgres]
