@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +26,7 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.network.Lan;
+import org.bowline.driver.kubernetes.network.ReservedPorts;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 
@@ -43,8 +43,6 @@ import org.bowline.kubernetes.client.api.ClusterState;
 public record LoadBalancers(List<String> addresses, List<String> pool, List<String> spare, Set<Integer> reservedPorts) {
     private static final String CONDITION = "bowline.io/AddressAssigned";
     private static final String OTHER_NETWORK = "AssignedInAnotherNetwork"; // a reason of that condition
-    private static final Set<Integer> KUBERNETES_PORTS = Set.of(NodeSpec.API_PORT, NodeSpec.KUBELET_PORT, 10256);
-    private static final int SSH_PORT = 22;
 
     /** @param port such as {@code 80/TCP} */
     private record Slot(List<String> addresses, String port) {}
@@ -71,9 +69,6 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
      * @param lost the nodes whose addresses are left out
      */
     public static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) throws IOException {
-        Set<Integer> reserved = new HashSet<>(KUBERNETES_PORTS);
-        reserved.add(host.uiPort());
-        host.endpoints().forEach(endpoint -> reserved.add(endpoint.port()));
         Optional<String> virtualIp = spec.config().virtualIp();
         if (virtualIp.isPresent()) {
             List<String> pool = spec.config().addressPool();
@@ -83,15 +78,14 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
             List<String> spare = pool.stream()
                     .filter(ip -> lan.isPresent() && lan.get().contains(ip))
                     .toList();
-            return new LoadBalancers(List.of(virtualIp.get()), pool, spare, reserved);
+            return new LoadBalancers(List.of(virtualIp.get()), pool, spare, ReservedPorts.atVirtualIp(host));
         }
-        reserved.add(SSH_PORT);
         List<String> addresses = spec.nodes().stream()
                 .filter(node -> !lost.contains(node) && !spec.isLeaving(node))
                 .map(Peer::address)
                 .filter(Subnet::isAddress)
                 .toList();
-        return new LoadBalancers(addresses, reserved);
+        return new LoadBalancers(addresses, ReservedPorts.atNodeAddress(host));
     }
 
     /** Returns why a Service has no address, according to its status. */
@@ -146,6 +140,7 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
                 .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
                 .flatMap(balancer -> balancer.getIngress().stream())
                 .map(LoadBalancerIngress::getIp)
+                .filter(Objects::nonNull) // another controller may report a host name instead
                 .toList();
     }
 
