@@ -173,8 +173,8 @@ final class IngressReconciler {
         }
         requireOwn(List.of(service));
         apply("dns-service.yaml", Map.of(), service.isPresent());
-        List<String> ofTraefik = routing.addressesOf(Traefik.NAME);
-        String answers = (ofTraefik.isEmpty() ? routing.addressesOf(DNS_SERVICE) : ofTraefik)
+        List<String> ofTraefik = Traefik.addressesOf(routing.state(), Traefik.NAME);
+        String answers = (ofTraefik.isEmpty() ? Traefik.addressesOf(routing.state(), DNS_SERVICE) : ofTraefik)
                 .stream()
                         .map(address -> "answer \"{{ .Name }} 60 IN A " + address + "\"")
                         .collect(Collectors.joining("\n        "));

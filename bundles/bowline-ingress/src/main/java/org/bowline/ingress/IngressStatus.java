@@ -67,8 +67,8 @@ public record IngressStatus(
         return new IngressStatus(
                 routing.settings().enabled(),
                 routing.settings().domain(),
-                routing.addressesOf(Traefik.NAME),
-                routing.addressesOf(IngressReconciler.DNS_SERVICE),
+                Traefik.addressesOf(routing.state(), Traefik.NAME),
+                Traefik.addressesOf(routing.state(), IngressReconciler.DNS_SERVICE),
                 caFingerprint,
                 problems,
                 hosts,
@@ -88,7 +88,7 @@ public record IngressStatus(
             return Optional.of(new Reason(
                     "Traefik is not ready", "If it does not start within a minute, check kubernetes:status."));
         }
-        return routing.addressesOf(Traefik.NAME).isEmpty()
+        return Traefik.addressesOf(routing.state(), Traefik.NAME).isEmpty()
                 ? Optional.of(new Reason(
                         "Traefik has no address, because another Service has the port 80 or 443",
                         "Give that Service another port, or add an address to the cluster's address pool."))

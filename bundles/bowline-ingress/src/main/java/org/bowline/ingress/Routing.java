@@ -1,9 +1,6 @@
 package org.bowline.ingress;
 
-import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.ServiceStatus;
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
@@ -44,20 +41,6 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                     .forEach(rule -> hosts.putIfAbsent(rule.getHost(), ingress));
         }
         return hosts;
-    }
-
-    /** Returns the addresses of a load balancer in Traefik's namespace. */
-    List<String> addressesOf(String service) {
-        return state
-                .services()
-                .get(Traefik.NAMESPACE, service)
-                .map(Service::getStatus)
-                .map(ServiceStatus::getLoadBalancer)
-                .stream()
-                .flatMap(balancer -> balancer.getIngress().stream())
-                .map(LoadBalancerIngress::getIp)
-                .filter(Objects::nonNull)
-                .toList();
     }
 
     /** Returns the Secret that an Ingress names for a host. Many charts name one that nothing creates. */

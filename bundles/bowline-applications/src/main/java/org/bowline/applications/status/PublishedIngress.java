@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bowline.api.DisplayName;
+import org.bowline.api.Reason;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.ApplicationStatus.Link;
 import org.bowline.applications.status.Cause.Rank;
@@ -94,17 +94,9 @@ public record PublishedIngress(Ingress ingress, ClusterState cluster) {
     }
 
     Optional<Cause> problem() {
-        String name = Traefik.classOf(ingress);
-        if (name.isEmpty()
-                ? cluster.ingressClasses().all().isEmpty()
-                : cluster.ingressClasses().get(name).isEmpty()) {
-            return Optional.of(new Cause(
-                    Rank.NETWORK,
-                    subject() + " gets no traffic, because the cluster has no IngressClass"
-                            + (name.isEmpty() ? "" : " " + DisplayName.sanitise(name, 100)),
-                    "Leave the class unset in the application's values, and check ingress:status."));
-        }
-        return whyUnserved().map(reason -> new Cause(Rank.NETWORK, reason, "Check ingress:status."));
+        return Traefik.checkClass(cluster, ingress)
+                .or(() -> whyUnserved().map(why -> new Reason(why, "Check ingress:status.")))
+                .map(reason -> new Cause(Rank.NETWORK, reason.detail(), reason.fix()));
     }
 
     private String subject() {

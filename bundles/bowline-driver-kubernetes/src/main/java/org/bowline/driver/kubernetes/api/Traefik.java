@@ -4,9 +4,13 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bowline.api.DisplayName;
+import org.bowline.api.Reason;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.kubernetes.client.api.ClusterState;
 
@@ -27,12 +31,21 @@ public final class Traefik {
     public static final String GENERATED = "bowline.io/generated";
 
     private static final String DOMAIN = "bowline.io/domain"; // an annotation of the IngressClass
+    private static final int MAX_CLASS = 100; // characters; the annotation can contain any text
 
     private Traefik() {}
 
     /** Returns the Service, which exists only while an Ingress needs it. */
     public static Optional<Service> service(ClusterState state) {
         return state.services().get(NAMESPACE, NAME);
+    }
+
+    /** Returns the addresses of a load balancer in {@link #NAMESPACE}, or none if it does not exist. */
+    public static List<String> addressesOf(ClusterState state, String service) {
+        return state.services()
+                .get(NAMESPACE, service)
+                .map(LoadBalancers::addressesOf)
+                .orElse(List.of());
     }
 
     /** Returns whether at least one pod is ready. */
@@ -72,6 +85,23 @@ public final class Traefik {
         return Objects.requireNonNullElse(
                 ingress.getSpec().getIngressClassName(),
                 ingress.getMetadata().getAnnotations().getOrDefault("kubernetes.io/ingress.class", ""));
+    }
+
+    /** Returns why no controller, not even another one, can serve an Ingress. */
+    public static Optional<Reason> checkClass(ClusterState state, Ingress ingress) {
+        String name = classOf(ingress);
+        boolean exists = name.isEmpty()
+                ? !state.ingressClasses().all().isEmpty()
+                : state.ingressClasses().get(name).isPresent();
+        if (exists) {
+            return Optional.empty();
+        }
+        return Optional.of(new Reason(
+                "The Ingress %s gets no traffic, because the cluster has no IngressClass%s"
+                        .formatted(
+                                KubernetesObjects.fullName(ingress),
+                                name.isEmpty() ? "" : " " + DisplayName.sanitise(name, MAX_CLASS)),
+                "Leave the class unset in the application's values, and check ingress:status."));
     }
 
     /** Returns whether an Ingress has the label {@link #GENERATED}. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.api.NetworkModule;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
@@ -29,14 +30,7 @@ final class NetworkRules {
                     "Check the module on the Diagnostics page, or install a release that has it."));
         }
         for (Ingress ingress : state.ingresses().all()) {
-            String name = ingress.getSpec().getIngressClassName();
-            if (state.ingressClasses().all().isEmpty()
-                    || (name != null && state.ingressClasses().get(name).isEmpty())) {
-                problems.add(new Reason(
-                        "The Ingress %s gets no traffic, because the cluster has no IngressClass%s"
-                                .formatted(KubernetesObjects.fullName(ingress), name == null ? "" : " " + name),
-                        "Leave the class unset in the application's values, and check ingress:status."));
-            }
+            Traefik.checkClass(state, ingress).ifPresent(problems::add);
         }
         for (Service service : state.services().all()) {
             checkLocalTraffic(hosts, state, service).ifPresent(problems::add);

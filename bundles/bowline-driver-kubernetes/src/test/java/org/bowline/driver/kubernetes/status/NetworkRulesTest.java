@@ -53,4 +53,22 @@ class NetworkRulesTest {
                                 .build()))
                 .isEmpty();
     }
+
+    @Test
+    void theOldAnnotationAlsoNamesAClass() throws IOException {
+        Ingress ingress = new IngressBuilder()
+                .withNewMetadataLike(TestObjects.named("web"))
+                .addToAnnotations("kubernetes.io/ingress.class", "nginx")
+                .endMetadata()
+                .withNewSpec()
+                .endSpec()
+                .build();
+        HasMetadata traefik = new IngressClassBuilder()
+                .withNewMetadata()
+                .withName("traefik")
+                .endMetadata()
+                .build();
+
+        assertThat(problems(ingress, traefik)).singleElement().asString().contains("IngressClass nginx");
+    }
 }
