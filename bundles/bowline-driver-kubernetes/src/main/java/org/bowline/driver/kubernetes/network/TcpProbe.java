@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.network;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -17,8 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Opens TCP connections at the same time, and closes them without sending anything. Thread-safe. */
+/** Opens TCP connections concurrently, and closes them without sending anything. Thread-safe. */
 public final class TcpProbe {
+    /**
+     * The pause before another connection to the same target. A burst could fill a server's listen queue, which holds
+     * only ten connections in busybox, and the kernel would then drop those of its users.
+     */
+    static final Duration SPACING = Duration.ofMillis(10);
+
     /** The outcome of one attempt. */
     public enum Result {
         CONNECTED,
@@ -45,6 +52,9 @@ public final class TcpProbe {
         try (Selector selector = Selector.open()) {
             for (InetSocketAddress target : targets) {
                 int index = channels.size();
+                if (index > 0 && target.equals(targets.get(index - 1))) {
+                    pause();
+                }
                 SocketChannel channel = SocketChannel.open(StandardProtocolFamily.INET);
                 channels.add(channel);
                 channel.setOption(StandardSocketOptions.IP_TOS, dscp << 2);
@@ -60,6 +70,15 @@ public final class TcpProbe {
         return IntStream.range(0, targets.size())
                 .mapToObj(index -> results.getOrDefault(index, Result.SILENT))
                 .toList();
+    }
+
+    private static void pause() throws InterruptedIOException {
+        try {
+            Thread.sleep(SPACING.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("Interrupted while opening connections");
+        }
     }
 
     private static void await(Selector selector, Map<Integer, Result> results, int expected, Duration timeout)
