@@ -46,7 +46,8 @@ public final class RequestLoad implements AutoCloseable {
     /** Starts sending requests that may take the given time. */
     public RequestLoad(String address, int port, Duration timeout) {
         this.timeout = timeout;
-        var unused = timer.scheduleAtFixedRate(
+        // A fixed rate would send a burst after each pause of this JVM, and overflow the servers' listen queues.
+        var unused = timer.scheduleWithFixedDelay(
                 () -> senders.execute(() -> send(address, port)), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
