@@ -126,7 +126,7 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
         if (!hosts.reports().virtualIpHolders(spec()).contains(spec().self())) {
             return Finding.SKIPPED;
         }
-        for (String address : spec().config().addressPool()) {
+        for (String address : spec().addressPool()) {
             if (!probes.isConnected(address)) {
                 return Finding.failed(
                         Owner.OTHER,

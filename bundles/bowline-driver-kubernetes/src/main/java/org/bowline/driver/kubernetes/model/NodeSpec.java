@@ -94,6 +94,14 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
         return leaving.contains(node.host());
     }
 
+    /** Returns the usable part of the pool. A renumbered or restored node may have taken one of its addresses. */
+    public List<String> addressPool() {
+        return config.addressPool().stream()
+                .filter(address ->
+                        nodes().stream().noneMatch(node -> node.address().equals(address)))
+                .toList();
+    }
+
     /** Returns the API endpoint of the kubelet and kube-proxy. An nftables rule leads it to a working API server. */
     public String kubeletApi() {
         return "https://" + config.apiAddress();

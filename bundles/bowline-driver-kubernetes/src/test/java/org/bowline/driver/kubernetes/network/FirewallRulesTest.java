@@ -63,6 +63,14 @@ class FirewallRulesTest {
     }
 
     @Test
+    void aHostWhoseAddressIsInThePoolStaysOpen() throws IOException {
+        cluster.parameters.put("address-pool", FIRST.address() + " 192.0.2.77 192.0.2.101");
+
+        assertThat(rules(new Forwarding(List.of(), List.of(), List.of()), Map.of()))
+                .contains("ip daddr { 192.0.2.101 } meta l4proto != icmp ct state new drop");
+    }
+
+    @Test
     void dockersNetworksAreReachedOnlyThroughTheirPublishedPorts() {
         assertThat(new Forwarding(List.of(), List.of("docker0"), List.of()).rules())
                 .contains("iifname \"docker0\" accept", "ct status dnat accept")

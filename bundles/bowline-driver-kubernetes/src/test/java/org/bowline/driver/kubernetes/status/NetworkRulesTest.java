@@ -71,4 +71,15 @@ class NetworkRulesTest {
 
         assertThat(problems(ingress, traefik)).singleElement().asString().contains("IngressClass nginx");
     }
+
+    @Test
+    void aNodesAddressInThePoolIsReported() throws IOException {
+        TestCluster cluster = new TestCluster();
+        cluster.parameters.put("address-pool", FIRST.address());
+
+        assertThat(NetworkRules.problems(cluster.seenFrom(FIRST), ClusterState.of(), List.of()))
+                .singleElement()
+                .asString()
+                .contains("pool", FIRST.address());
+    }
 }
