@@ -141,10 +141,10 @@ final class ActiveNode implements PathChecks.Source {
     private void updateDetours(NodeSpec now, Lan lan) throws IOException {
         Optional<ClusterState> state = node.connection().state();
         if (!reports().virtualIpHolders(now).contains(now.self())) {
-            detours.reset();
             network.updateDetours(List.of(), lan);
         } else if (state.isPresent()) {
-            network.updateDetours(detours.select(now, lan.subnet(), state.get(), network.lost()), lan);
+            network.updateDetours(
+                    detours.select(now, lan.subnet(), state.get(), network.lost(), network.detours()), lan);
         }
     }
 

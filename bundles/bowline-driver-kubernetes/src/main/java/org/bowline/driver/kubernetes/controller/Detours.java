@@ -3,14 +3,11 @@ package org.bowline.driver.kubernetes.controller;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.network.Detour;
@@ -23,41 +20,45 @@ import org.jspecify.annotations.Nullable;
  * that node for as long as it has a ready pod, because the open connections are there. Not thread-safe.
  */
 public final class Detours {
-    private Map<String, String> chosen = Map.of(); // the node's name, by the Service's
     private @Nullable Inputs lastInputs;
     private List<Detour> lastResult = List.of();
 
     /** The cache replaces an index when its objects change. */
     private record Inputs(
-            NodeSpec spec, Subnet lan, ObjectIndex<Service> services, ObjectIndex<Pod> pods, List<Peer> lost) {}
+            NodeSpec spec,
+            Subnet lan,
+            ObjectIndex<Service> services,
+            ObjectIndex<Pod> pods,
+            List<Peer> lost,
+            List<Detour> current) {}
 
     /**
      * Returns the ports that this node must pass on if it holds the virtual IP.
      *
      * @param lan the subnet of the nodes. A node's address in a second network is not known
+     * @param current the detours that are in force, which an earlier agent may have chosen
      */
-    public List<Detour> select(NodeSpec spec, Subnet lan, ClusterState state, List<Peer> lost) {
-        Inputs inputs = new Inputs(spec, lan, state.services(), state.pods(), lost);
+    public List<Detour> select(NodeSpec spec, Subnet lan, ClusterState state, List<Peer> lost, List<Detour> current) {
+        Inputs inputs = new Inputs(spec, lan, state.services(), state.pods(), lost, current);
         if (!inputs.equals(lastInputs)) {
-            lastResult = choose(spec, lan, state, lost);
+            lastResult = choose(spec, lan, state, lost, current);
             lastInputs = inputs;
         }
         return lastResult;
     }
 
-    private List<Detour> choose(NodeSpec spec, Subnet lan, ClusterState state, List<Peer> lost) {
-        Map<String, String> next = new HashMap<>();
+    private static List<Detour> choose(
+            NodeSpec spec, Subnet lan, ClusterState state, List<Peer> lost, List<Detour> current) {
         List<Detour> detours = new ArrayList<>();
         for (Service service : state.services().all()) {
             if (!LoadBalancers.isLocal(service) || !LoadBalancers.hasAddress(service)) {
                 continue;
             }
-            String name = KubernetesObjects.fullName(service);
             String address = LoadBalancers.addressesOf(service).get(0);
             List<String> candidates = LoadBalancers.nodesWithPods(service, state, lost);
             boolean servedHere = candidates.contains(spec.self().name());
             Optional<Peer> target = Stream.concat(
-                            Stream.ofNullable(chosen.get(name)), servedHere ? Stream.empty() : candidates.stream())
+                            chosenNodes(spec, service, current), servedHere ? Stream.empty() : candidates.stream())
                     .filter(candidates::contains)
                     .flatMap(node -> spec.nodeNamed(node).stream())
                     .filter(node -> lan.isHostAddress(node.address()))
@@ -65,12 +66,26 @@ public final class Detours {
             if (target.isPresent()
                     && lan.contains(address)
                     && spec.config().floatingAddresses().contains(address)) {
-                next.put(name, target.get().name());
                 detours.addAll(detours(service, address, target.get(), servedHere));
             }
         }
-        chosen = next;
         return List.copyOf(detours);
+    }
+
+    /** Returns the names of the nodes to which the ports of a Service lead now. */
+    private static Stream<String> chosenNodes(NodeSpec spec, Service service, List<Detour> current) {
+        String address = LoadBalancers.addressesOf(service).get(0);
+        return current.stream()
+                .filter(detour -> detour.address().equals(address) && hasPort(service, detour))
+                .flatMap(detour ->
+                        spec.nodes().stream().filter(node -> node.address().equals(detour.node())))
+                .map(Peer::name);
+    }
+
+    private static boolean hasPort(Service service, Detour detour) {
+        return service.getSpec().getPorts().stream()
+                .anyMatch(port ->
+                        port.getPort() == detour.port() && port.getProtocol().equalsIgnoreCase(detour.protocol()));
     }
 
     private static List<Detour> detours(Service service, String address, Peer node, boolean closing) {
@@ -79,11 +94,5 @@ public final class Detours {
                 .map(port -> new Detour(
                         address, port.getProtocol().toLowerCase(Locale.ROOT), port.getPort(), node.address(), closing))
                 .toList();
-    }
-
-    /** Forgets the choices, because another node holds the virtual IP. */
-    public void reset() {
-        chosen = Map.of();
-        lastInputs = null;
     }
 }

@@ -75,6 +75,11 @@ public final class NodeNetwork {
         return lan;
     }
 
+    /** Returns the detours that were applied last, even by an earlier agent. */
+    public synchronized List<Detour> detours() throws IOException {
+        return pods.detours();
+    }
+
     /** Replaces the detours. They stay in place while the agent is down. Blocks briefly if they have changed. */
     public synchronized void updateDetours(List<Detour> detours, Lan lan) throws IOException {
         pods.updateDetours(detours, lan);

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.Backoff;
 import org.bowline.driver.kubernetes.client.HostPrograms;
@@ -37,6 +38,7 @@ public final class PodNetwork {
     /** Marks a check's packets that must reach the holder of the virtual IP. RFC 2474 reserves it for local use. */
     public static final int VIA_LAN_DSCP = 7;
 
+    private static final Path DETOURS = NodePaths.CONFIG.resolve("detours.json"); // for the next agent
     private static final String ROUTE_PROTOCOL = "177"; // marks our routes; not assigned in /etc/iproute2/rt_protos
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
     private static final String SYN_SENT_SECONDS = "3"; // a later retransmission creates a new entry
@@ -87,14 +89,24 @@ public final class PodNetwork {
         HostPorts.update(paths, spec.config());
     }
 
+    List<Detour> detours() throws IOException {
+        if (appliedDetours != null) {
+            return appliedDetours;
+        }
+        return Files.exists(DETOURS) ? List.of(Json.read(Files.readAllBytes(DETOURS), Detour[].class)) : List.of();
+    }
+
     /** These rules have a table of their own, so that a kernel without {@code nft_dup_ipv4} loses nothing else. */
     void updateDetours(List<Detour> detours, Lan lan) throws IOException {
         if (!detours.equals(appliedDetours)) {
-            String rules =
-                    detours.stream().map(detour -> detour.rule(lan.device())).collect(Collectors.joining("\n"));
+            String rules = detours.stream()
+                    .flatMap(detour -> detour.rules(lan.device()).stream())
+                    .distinct()
+                    .collect(Collectors.joining("\n"));
             NodePaths.writeConfig(
                     "detours.nft", Templates.render("detours.nft", Map.of("device", lan.device(), "detours", rules)));
             HostPrograms.run("nft", "-f", NodePaths.CONFIG.resolve("detours.nft"));
+            NodePaths.writeConfig(DETOURS.getFileName().toString(), Json.MAPPER.writeValueAsString(detours));
             appliedDetours = detours;
         }
     }

@@ -15,12 +15,12 @@ import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.driver.kubernetes.network.Detour;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.junit.jupiter.api.Test;
 
 class DetoursTest {
     private final TestCluster cluster = new TestCluster();
-    private final Detours detours = new Detours();
     private final Service service = TestObjects.loadBalancer("web", 2020, 80)
             .edit()
             .editSpec()
@@ -36,15 +36,19 @@ class DetoursTest {
             .endStatus()
             .build();
     private List<Peer> lost = List.of();
+    private List<Detour> current = List.of();
 
     DetoursTest() throws IOException {}
 
+    /** Uses a new instance, like an agent that has restarted. */
     private List<String> targets(Peer... withPods) throws IOException {
         List<HasMetadata> objects = new ArrayList<>(List.of(service));
         for (Peer node : withPods) {
             objects.add(TestObjects.replica("web", node.number() + 1, node));
         }
-        return detours.select(cluster.spec(FIRST), Subnet.of("192.0.2.0", 24), ClusterState.of(objects), lost).stream()
+        current = new Detours()
+                .select(cluster.spec(FIRST), Subnet.of("192.0.2.0", 24), ClusterState.of(objects), lost, current);
+        return current.stream()
                 .map(detour -> (detour.closing() ? "closing " : "") + detour.node())
                 .toList();
     }
