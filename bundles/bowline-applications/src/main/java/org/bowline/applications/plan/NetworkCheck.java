@@ -109,9 +109,13 @@ final class NetworkCheck {
     }
 
     /** @param ports such as {@code 80/TCP}. The dry run reports those that are not numbers */
-    private static Service loadBalancer(String namespace, String name, List<String> ports, List<String> requested) {
-        ServiceBuilder service = new ServiceBuilder()
-                .withNewMetadata()
+    private Service loadBalancer(String namespace, String name, List<String> ports, List<String> requested) {
+        // The age and the status of an existing Service decide which ports it keeps.
+        ServiceBuilder service = cluster.services()
+                .get(namespace, name)
+                .map(ServiceBuilder::new)
+                .orElseGet(ServiceBuilder::new)
+                .editOrNewMetadata()
                 .withNamespace(namespace)
                 .withName(name)
                 .endMetadata()

@@ -63,6 +63,22 @@ class NetworkCheckTest {
     }
 
     @Test
+    void anUpgradeKeepsItsPortAlthoughAnOlderServiceWaitsForIt() throws IOException {
+        installed = Fixtures.revision(BALANCER.formatted("a"));
+        objects.add(Fixtures.object(Service.class, """
+                metadata: {name: a, namespace: %s, creationTimestamp: "2021-01-01T00:00:00Z"}
+                spec: {type: LoadBalancer, ports: [{port: 80, protocol: TCP}]}
+                status: {loadBalancer: {ingress: [{ip: 192.0.2.100, ports: [{port: 80, protocol: TCP}]}]}}""".formatted(
+                        installed.rendered().resources().get(0).namespace())));
+        objects.add(Fixtures.object(Service.class, """
+                metadata: {name: waiting, namespace: other, creationTimestamp: "2020-01-01T00:00:00Z"}
+                spec: {type: LoadBalancer, ports: [{port: 80, protocol: TCP}]}"""));
+
+        assertThat(refusal(BALANCER.formatted("a").replace("{port: 80}", "{port: 80}, {port: 81}")))
+                .isEmpty();
+    }
+
+    @Test
     void theFirstIngressNeedsThePortsOfTraefik() throws IOException {
         objects.add(Fixtures.object(Service.class, """
                 metadata: {name: old, namespace: other, creationTimestamp: "2020-01-01T00:00:00Z"}

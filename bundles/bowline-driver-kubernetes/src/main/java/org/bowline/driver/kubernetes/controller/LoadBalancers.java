@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngressBuilder;
 import io.fabric8.kubernetes.api.model.LoadBalancerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PortStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -54,7 +56,9 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
      */
     record Allocation(Service service, List<String> addresses, Optional<String> conflict) {
         boolean isApplied() {
-            return addresses.equals(addressesOf(service)) && conflict.equals(conflictOf(service));
+            return addresses.equals(addressesOf(service))
+                    && conflict.equals(conflictOf(service))
+                    && (addresses.isEmpty() || assignedPorts(service).equals(portsOf(service)));
         }
     }
 
@@ -71,7 +75,7 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
     public static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) throws IOException {
         Optional<String> virtualIp = spec.config().virtualIp();
         if (virtualIp.isPresent()) {
-            List<String> pool = spec.config().addressPool();
+            List<String> pool = spec.addressPool();
             Optional<Subnet> lan = pool.isEmpty()
                     ? Optional.empty()
                     : Lan.of(spec.self().address()).map(Lan::subnet);
@@ -136,12 +140,16 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
 
     /** Returns the addresses in a Service's status. */
     public static List<String> addressesOf(Service service) {
-        return Stream.ofNullable(service.getStatus())
-                .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
-                .flatMap(balancer -> balancer.getIngress().stream())
+        return statusEntries(service)
                 .map(LoadBalancerIngress::getIp)
                 .filter(Objects::nonNull) // another controller may report a host name instead
                 .toList();
+    }
+
+    private static Stream<LoadBalancerIngress> statusEntries(Service service) {
+        return Stream.ofNullable(service.getStatus())
+                .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
+                .flatMap(balancer -> balancer.getIngress().stream());
     }
 
     /** See {@link org.bowline.driver.kubernetes.api.NetworkOffer.Allocator}. */
@@ -155,24 +163,31 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
         return conflicts;
     }
 
-    /** Allocates the ports, first to the Services that have an address, and then to the oldest. */
+    /**
+     * Allocates the ports. A Service keeps those that it has. The others go first to the Services that have an address,
+     * and then to the oldest.
+     */
     List<Allocation> allocate(Collection<Service> services) {
-        Comparator<Service> priority = Comparator.comparing((Service service) -> !keepsItsAddress(service))
+        Comparator<Service> priority = Comparator.comparing(
+                        (Service service) -> keptAddresses(service).isEmpty())
                 .thenComparing(
                         service -> service.getMetadata().getCreationTimestamp(),
                         Comparator.nullsLast(Comparator.naturalOrder()))
                 .thenComparing(KubernetesObjects::fullName);
-        Map<Slot, String> owners = new HashMap<>();
-        reservedPorts.forEach(port -> owners.put(new Slot(addresses, port + "/TCP"), "the hosts"));
-        List<Allocation> allocations = new ArrayList<>();
-        for (Service service : services.stream()
+        List<Service> managed = services.stream()
                 .filter(LoadBalancers::isManaged)
                 .sorted(priority)
-                .toList()) {
+                .toList();
+        Map<Slot, String> owners = new HashMap<>();
+        reservedPorts.forEach(port -> owners.put(new Slot(addresses, port + "/TCP"), "the hosts"));
+        for (Service service : managed) {
+            keptSlots(service).forEach(slot -> owners.putIfAbsent(slot, ownerName(service)));
+        }
+        List<Allocation> allocations = new ArrayList<>();
+        for (Service service : managed) {
             Allocation allocation = allocate(service, owners);
             if (allocation.conflict().isEmpty()) {
-                slots(service, allocation.addresses())
-                        .forEach(slot -> owners.put(slot, "the Service " + KubernetesObjects.fullName(service)));
+                slots(service, allocation.addresses()).forEach(slot -> owners.put(slot, ownerName(service)));
             }
             allocations.add(allocation);
         }
@@ -180,8 +195,22 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
     }
 
     /** A Service that has to move must not displace one that is already at its new address. */
-    private boolean keepsItsAddress(Service service) {
-        return candidates(service).stream().flatMap(List::stream).anyMatch(addressesOf(service)::contains);
+    private Optional<List<String>> keptAddresses(Service service) {
+        return candidates(service).stream()
+                .filter(candidate -> candidate.stream().anyMatch(addressesOf(service)::contains))
+                .findFirst();
+    }
+
+    /** Returns the ports that a Service has, and still asks for. */
+    private List<Slot> keptSlots(Service service) {
+        return keptAddresses(service).stream()
+                .flatMap(kept -> slots(service, kept).stream())
+                .filter(slot -> assignedPorts(service).contains(slot.port()))
+                .toList();
+    }
+
+    private static String ownerName(Service service) {
+        return "the Service " + KubernetesObjects.fullName(service);
     }
 
     private Allocation allocate(Service service, Map<Slot, String> owners) {
@@ -191,13 +220,15 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
                     + " is neither the virtual IP nor in the cluster's address pool";
             return new Allocation(service, List.of(), Optional.of(why));
         }
+        Predicate<Slot> isTaken =
+                slot -> owners.containsKey(slot) && !owners.get(slot).equals(ownerName(service));
         for (List<String> candidate : candidates) {
-            if (slots(service, candidate).stream().noneMatch(owners::containsKey)) {
+            if (slots(service, candidate).stream().noneMatch(isTaken)) {
                 return new Allocation(service, candidate, Optional.empty());
             }
         }
         Slot taken = slots(service, candidates.get(0)).stream()
-                .filter(owners::containsKey)
+                .filter(isTaken)
                 .findFirst()
                 .orElseThrow();
         return new Allocation(
@@ -226,8 +257,21 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
     }
 
     private static List<Slot> slots(Service service, List<String> addresses) {
+        return portsOf(service).stream().map(port -> new Slot(addresses, port)).toList();
+    }
+
+    private static List<String> portsOf(Service service) {
         return service.getSpec().getPorts().stream()
-                .map(port -> new Slot(addresses, port.getPort() + "/" + port.getProtocol()))
+                .map(port -> port.getPort() + "/" + port.getProtocol())
+                .toList();
+    }
+
+    /** Returns the ports in a Service's status, which are the same at each address. */
+    private static List<String> assignedPorts(Service service) {
+        return statusEntries(service)
+                .limit(1)
+                .flatMap(entry -> entry.getPorts().stream())
+                .map(port -> port.getPort() + "/" + port.getProtocol())
                 .toList();
     }
 
@@ -276,8 +320,14 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
                 .withMessage(allocation.conflict().orElse(""))
                 .withLastTransitionTime(KubernetesObjects.now())
                 .build());
+        List<PortStatus> ports = live.getSpec().getPorts().stream()
+                .map(port -> new PortStatus(null, port.getPort(), port.getProtocol()))
+                .toList();
         List<LoadBalancerIngress> ingress = allocation.addresses().stream()
-                .map(ip -> new LoadBalancerIngressBuilder().withIp(ip).build())
+                .map(ip -> new LoadBalancerIngressBuilder()
+                        .withIp(ip)
+                        .withPorts(ports)
+                        .build())
                 .toList();
         live.getStatus().setLoadBalancer(new LoadBalancerStatus(ingress));
         api.resource(live).updateStatus();

@@ -6,6 +6,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.THIRD;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
+import io.fabric8.kubernetes.api.model.PortStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceStatusBuilder;
 import java.io.IOException;
@@ -194,5 +195,44 @@ class LoadBalancersTest {
                 .build());
 
         assertThat(allocate(older, newer)).containsEntry("newer", ADDRESS);
+    }
+
+    private static void assign(Service service, int port) {
+        service.setStatus(new ServiceStatusBuilder()
+                .withNewLoadBalancer()
+                .addNewIngress()
+                .withIp(ADDRESS)
+                .withPorts(new PortStatus(null, port, "TCP"))
+                .endIngress()
+                .endLoadBalancer()
+                .build());
+    }
+
+    @Test
+    void anOlderServiceThatChangesItsPortDisplacesNoOther() {
+        assign(older, 8080);
+        assign(newer, 80);
+
+        assertThat(allocateWithPool(older, newer))
+                .isEqualTo(Map.of("older", List.of(SPARE), "newer", List.of(ADDRESS)));
+    }
+
+    @Test
+    void aPortIsFreeAsSoonAsItsServiceNoLongerAsksForIt() {
+        Service moved = TestObjects.loadBalancer("moved", 2021, 8080);
+        assign(older, 8080);
+        assign(moved, 80);
+
+        assertThat(allocate(older, moved)).isEqualTo(Map.of("older", ADDRESS, "moved", ADDRESS));
+    }
+
+    @Test
+    void anAddressOfANodeIsNotHandedOutFromThePool() throws IOException {
+        TestCluster cluster = new TestCluster();
+        cluster.parameters.put("address-pool", SECOND.address() + "," + SPARE);
+
+        assertThat(LoadBalancers.of(cluster.spec(FIRST), List.of(), TestHost.linkableFacts("a"))
+                        .pool())
+                .containsExactly(SPARE);
     }
 }
