@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param routed the interfaces that forwarded packets before Kubernetes started in this boot, or {@link #ALL}
  * @param guests the interfaces of other containers and of virtual machines, whose programs have their own rules
- * @param switches the bridges with an uplink. The frames between their ports pass the same hook as routed packets
+ * @param switches the other bridges, which may be isolated on purpose. The frames between their ports pass the same
+ *     hook as routed packets
  */
 record Forwarding(List<String> routed, List<String> guests, List<String> switches) {
     static final String ALL = "all";
@@ -47,7 +48,7 @@ record Forwarding(List<String> routed, List<String> guests, List<String> switche
             if (name.equals(PodNetwork.BRIDGE) || name.startsWith("vrrp") || Files.exists(card.resolve("master"))) {
                 continue;
             }
-            if (NetworkCards.scope(name) != NetworkCards.Scope.LAN) {
+            if (NetworkCards.scope(name) == NetworkCards.Scope.INTERNAL) {
                 guests.add(name);
             } else if (Files.isDirectory(card.resolve("bridge"))) {
                 switches.add(name);
