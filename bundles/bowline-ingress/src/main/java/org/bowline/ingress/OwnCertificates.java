@@ -2,6 +2,7 @@ package org.bowline.ingress;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class OwnCertificates {
             "Pass the server's certificate, its chain and its unencrypted private key in PEM format.");
 
     private static final int MAX_SIZE = 64 << 10; // characters
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5); // for one that has just been issued
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?[a-z0-9.-]{1,253}");
 
     private OwnCertificates() {}
@@ -59,12 +61,17 @@ final class OwnCertificates {
                 notAfter.isAfter(now),
                 "The certificate expired at " + notAfter + ", and this host's time is "
                         + now.truncatedTo(ChronoUnit.SECONDS));
+        Instant notBefore = server.getNotBefore().toInstant();
+        require(
+                notBefore.isBefore(now.plus(CLOCK_TOLERANCE)),
+                "The certificate is not valid before " + notBefore + ", and this host's time is "
+                        + now.truncatedTo(ChronoUnit.SECONDS));
         StringBuilder text = new StringBuilder();
         for (X509CertificateHolder certificate : chain) {
             text.append(Pem.text("CERTIFICATE", certificate.getEncoded()));
         }
         return new Certificate.WithKey(
-                Certificate.of(hosts, "", server.getNotBefore().toInstant(), notAfter),
+                Certificate.of(hosts, "", notBefore, notAfter),
                 text.toString(),
                 Pem.text("PRIVATE KEY", keys.get(0).getEncoded()));
     }

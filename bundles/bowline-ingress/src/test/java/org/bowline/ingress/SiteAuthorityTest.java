@@ -90,6 +90,7 @@ class SiteAuthorityTest {
         assertRefused(own.key(), NOW, "no certificate");
         assertRefused(own.chain().replace('M', '!') + own.key(), NOW, "PEM");
         assertRefused(own.chain() + own.key(), NOW.plus(Duration.ofDays(400)), "expired");
+        assertRefused(own.chain() + own.key(), parsed.notBefore().minus(Duration.ofHours(1)), "not valid before");
     }
 
     private static void assertRefused(String pem, Instant now, String cause) {
