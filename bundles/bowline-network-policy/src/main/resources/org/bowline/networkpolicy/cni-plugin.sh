@@ -73,7 +73,7 @@ await_ruleset() {
         if grep -qs "^# pod $1 " $state/ruleset || { [ -e $state/ruleset ] && ! is_agent_current; }; then return; fi
         sleep 0.05
     done
-    fail "The agent has not received the NetworkPolicies for the pod yet"
+    fail "The module bowline-network-policy has not delivered the rules for the pod yet"
 }
 
 argument() { printf '%s\n' "${CNI_ARGS:-}" | tr ';' '\n' | sed -n "s/^$1=//p"; }
