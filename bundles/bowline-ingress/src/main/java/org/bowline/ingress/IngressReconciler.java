@@ -63,15 +63,18 @@ final class IngressReconciler {
         Optional<IngressClass> ingressClass = state.ingressClasses().get(Traefik.NAME);
         Optional<DaemonSet> pods = state.daemonSets().get(Traefik.NAMESPACE, Traefik.NAME);
         Optional<Service> service = Traefik.service(state);
+        Optional<Service> notFound = state.services().get(Traefik.NAMESPACE, Routing.NOT_FOUND_SERVICE);
         if (image.isPresent()) {
-            requireOwn(List.of(ingressClass, pods, service));
+            requireOwn(List.of(ingressClass, pods, service, notFound));
             apply("class.yaml", Map.of("domain", routing.settings().domain()), ingressClass.isPresent());
         } else {
             delete(ingressClass.filter(IngressReconciler::isOwn), api);
         }
         if (image.isPresent() && !routing.ingresses().isEmpty()) {
-            apply("traefik.yaml", Map.of("image", image.get()), pods.isPresent() && service.isPresent());
+            boolean present = pods.isPresent() && service.isPresent() && notFound.isPresent();
+            apply("traefik.yaml", Map.of("image", image.get()), present);
         } else {
+            delete(notFound.filter(IngressReconciler::isOwn), api);
             delete(service.filter(IngressReconciler::isOwn), api);
             delete(pods.filter(IngressReconciler::isOwn), api);
         }
@@ -96,12 +99,12 @@ final class IngressReconciler {
 
     private void reconcileCertificates(Routing routing, KubernetesClient api, Instant now) throws IOException {
         Set<String> wanted = new HashSet<>();
-        Map<String, Ingress> hosts = routing.hosts();
+        Map<String, List<Ingress>> hosts = routing.hosts();
         List<Certificate> certificates = Certificate.list(routing.state());
         Optional<SiteAuthority> authority = hosts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(SiteAuthority.of(network, routing.settings().domain()));
-        for (Map.Entry<String, Ingress> entry : hosts.entrySet()) {
+        for (Map.Entry<String, List<Ingress>> entry : hosts.entrySet()) {
             String host = entry.getKey();
             Optional<Certificate> current = Certificate.choose(certificates, host);
             if (!routing.settings().covers(host)
@@ -126,14 +129,20 @@ final class IngressReconciler {
         }
     }
 
-    private static boolean hasOwnSecret(String host, Ingress ingress, KubernetesClient api) throws IOException {
-        Optional<String> name = Routing.secretFor(host, ingress);
-        return name.isPresent()
-                && ApiCalls.get(() -> api.secrets()
-                                .inNamespace(ingress.getMetadata().getNamespace())
-                                .withName(name.get())
-                                .get())
-                        != null;
+    private static boolean hasOwnSecret(String host, List<Ingress> ingresses, KubernetesClient api) throws IOException {
+        for (Ingress ingress : ingresses) {
+            String namespace = ingress.getMetadata().getNamespace();
+            Optional<String> name = Routing.secretFor(host, ingress);
+            if (name.isPresent()
+                    && ApiCalls.get(() -> api.secrets()
+                                    .inNamespace(namespace)
+                                    .withName(name.get())
+                                    .get())
+                            != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void reconcileGenerated(Routing routing, KubernetesClient api) throws IOException {

@@ -1,6 +1,7 @@
 package org.bowline.ingress;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,13 +96,16 @@ public record IngressStatus(
                 : Optional.empty();
     }
 
-    private static Host describe(List<Certificate> certificates, String host, Ingress ingress, boolean atAddress) {
+    private static Host describe(
+            List<Certificate> certificates, String host, List<Ingress> ingresses, boolean atAddress) {
+        boolean hasSecret = ingresses.stream()
+                .anyMatch(ingress -> Routing.secretFor(host, ingress).isPresent());
         Optional<Certificate> certificate = Certificate.choose(certificates, host);
         Source source = certificate
                 .map(found -> found.wasInstalled() ? Source.INSTALLED : Source.SITE_CA)
-                .orElse(Routing.secretFor(host, ingress).isPresent() ? Source.APPLICATION : Source.NONE);
-        String name = ingress.getMetadata().getNamespace() + "/"
-                + ingress.getMetadata().getName();
+                .orElse(hasSecret ? Source.APPLICATION : Source.NONE);
+        ObjectMeta oldest = ingresses.get(0).getMetadata();
+        String name = oldest.getNamespace() + "/" + oldest.getName();
         return new Host(host, name, source, certificate.map(Certificate::notAfter), atAddress);
     }
 }

@@ -2,8 +2,12 @@ package org.bowline.ingress;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
+import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressRuleValue;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBackendBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLSBuilder;
 import java.util.ArrayList;
@@ -13,14 +17,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /** Decides which names the site serves, and with which certificates. All methods are pure functions. */
 record Routing(ClusterState state, IngressSettings.Values settings) {
-    private static final int MAX_PRIORITY = 20; // less than the length of any rule with a host name
+    /** Leads to a port of Traefik that has no routes. */
+    static final String NOT_FOUND_SERVICE = "traefik-not-found";
+
+    private static final String PRIORITY = "traefik.ingress.kubernetes.io/router.priority";
+    private static final int MAX_COPIES = 20;
+
+    /** Below the priority of any user's rule, and above those of the copies. */
+    private static final int NOT_FOUND_PRIORITY = -1;
 
     /** Returns the Ingresses for Traefik, oldest first. The API server gives the default class only to new ones. */
     List<Ingress> ingresses() {
@@ -32,13 +46,15 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                 .toList();
     }
 
-    /** Returns the oldest Ingress of each host name, in the same order. */
-    Map<String, Ingress> hosts() {
-        Map<String, Ingress> hosts = new LinkedHashMap<>();
+    /** Returns the Ingresses of each host name. Both are ordered by age. */
+    Map<String, List<Ingress>> hosts() {
+        Map<String, List<Ingress>> hosts = new LinkedHashMap<>();
         for (Ingress ingress : ingresses()) {
             ingress.getSpec().getRules().stream()
-                    .filter(rule -> rule.getHost() != null)
-                    .forEach(rule -> hosts.putIfAbsent(rule.getHost(), ingress));
+                    .flatMap(rule -> Stream.ofNullable(rule.getHost()))
+                    .distinct()
+                    .forEach(host -> hosts.computeIfAbsent(host, key -> new ArrayList<>())
+                            .add(ingress));
         }
         return hosts;
     }
@@ -83,8 +99,38 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                     .endSpec()
                     .build());
         }
-        defaultHost().ifPresent(host -> desired.addAll(withoutHost(host)));
+        defaultHost().ifPresent(host -> {
+            desired.add(notFound());
+            desired.addAll(withoutHost(host));
+        });
         return desired;
+    }
+
+    /**
+     * Answers with status 404 for the site's names. An Ingress cannot name an address, so the copies accept any name.
+     * They would otherwise get the requests, and the cookies, for the paths that another application does not have.
+     */
+    private Ingress notFound() {
+        Set<String> names = new TreeSet<>(hosts().keySet());
+        names.add("*." + settings.domain());
+        return generated(Traefik.NAMESPACE, "not-found")
+                .editMetadata()
+                .withAnnotations(Map.of(PRIORITY, String.valueOf(NOT_FOUND_PRIORITY)))
+                .endMetadata()
+                .editSpec()
+                .withRules(names.stream().map(Routing::notFoundRule).toList())
+                .endSpec()
+                .build();
+    }
+
+    private static IngressRule notFoundRule(String host) {
+        IngressBackend backend = new IngressBackendBuilder()
+                .withNewService()
+                .withName(NOT_FOUND_SERVICE)
+                .withNewPort("http", null)
+                .endService()
+                .build();
+        return new IngressRule(host, new HTTPIngressRuleValue(List.of(new HTTPIngressPath(backend, "/", "Prefix"))));
     }
 
     /**
@@ -100,19 +146,20 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                         .map(path -> new Route(ingress, path)))
                 .sorted(Comparator.comparingInt(route ->
                         Objects.requireNonNullElse(route.path().getPath(), "").length()))
-                .limit(MAX_PRIORITY)
+                .limit(MAX_COPIES)
                 .toList();
         return IntStream.range(0, routes.size())
-                .mapToObj(i -> copy(routes.get(i).original(), routes.get(i).path(), i + 1))
+                .mapToObj(i -> copy(routes.get(i).original(), routes.get(i).path(), i))
                 .toList();
     }
 
-    private static Ingress copy(Ingress original, HTTPIngressPath path, int priority) {
+    /** @param rank from 0, for the shortest path */
+    private static Ingress copy(Ingress original, HTTPIngressPath path, int rank) {
         ObjectMeta source = original.getMetadata();
         Map<String, String> options = new TreeMap<>(source.getAnnotations());
         options.keySet().removeIf(key -> !key.startsWith("traefik."));
-        options.put("traefik.ingress.kubernetes.io/router.priority", String.valueOf(priority));
-        return generated(source.getNamespace(), "by-address-" + priority + "-" + source.getUid())
+        options.put(PRIORITY, String.valueOf(NOT_FOUND_PRIORITY - MAX_COPIES + rank));
+        return generated(source.getNamespace(), "by-address-" + rank + "-" + source.getUid())
                 .editMetadata()
                 .withAnnotations(options)
                 .addNewOwnerReference()

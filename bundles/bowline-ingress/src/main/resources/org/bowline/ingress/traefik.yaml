@@ -30,6 +30,16 @@ spec:
     - {name: web, port: 80, targetPort: web, protocol: TCP}
     - {name: websecure, port: 443, targetPort: websecure, protocol: TCP}
 ---
+# Traefik's internal port answers with status 404, except for /ping.
+apiVersion: v1
+kind: Service
+metadata: {name: traefik-not-found, namespace: kube-system, labels: {app.kubernetes.io/managed-by: bowline}}
+spec:
+  clusterIP: None
+  selector: {app.kubernetes.io/name: traefik}
+  ports:
+    - {name: http, port: 8080, protocol: TCP}
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: traefik, namespace: kube-system, labels: {app.kubernetes.io/managed-by: bowline}}

@@ -161,6 +161,7 @@ class IngressReconcilerApiIT implements NetworkAccess {
                 .create();
         publish("plain", "plain.site.internal", "");
         publish("missing", "missing.site.internal", "tls: [{secretName: absent}]");
+        publish("older", "own.site.internal", "");
         publish("own", "own.site.internal", "tls: [{secretName: present}]");
         publish("outside", "example.com", "");
         publish("other", "other.site.internal", "ingressClassName: nginx");

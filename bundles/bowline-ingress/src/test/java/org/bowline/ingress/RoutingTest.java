@@ -3,6 +3,7 @@ package org.bowline.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +69,22 @@ class RoutingTest {
         add("wiki", "wiki.site.internal", "/api", "/");
 
         assertThat(routing("").generated())
+                .filteredOn(ingress -> ingress.getMetadata().getName().startsWith("by-address"))
                 .extracting(RoutingTest::pathAndPriority)
-                .containsExactly("/ 1", "/api 2");
+                .containsExactly("/ -21", "/api -20");
+    }
+
+    @Test
+    void theCopiesGetNoRequestsForTheSitesNames() {
+        add("wiki", "wiki.site.internal", "/");
+        add("api", "example.com", "/api");
+
+        Ingress notFound = routing("").generated().get(0);
+
+        assertThat(notFound.getSpec().getRules())
+                .extracting(IngressRule::getHost)
+                .containsExactly("*.site.internal", "example.com", "wiki.site.internal");
+        assertThat(pathAndPriority(notFound)).isEqualTo("/ -1");
     }
 
     private static String pathAndPriority(Ingress copy) {

@@ -1,6 +1,7 @@
 package org.bowline.itests.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.BrowserType;
@@ -140,6 +141,10 @@ class IngressLongIT {
         assertThat(browse("https://" + GUESTBOOK)).contains("Guestbook");
         assertThat(browse("https://" + SECOND)).contains("Second");
         assertThat(browse("http://" + site.virtualIp())).contains("Guestbook");
+        assertThatIOException()
+                .as("another name must not open the application at the address")
+                .isThrownBy(() -> curl("gone.site.internal", "--insecure", "https://gone.site.internal"))
+                .withMessageContaining("404");
         assertThat(withSiteCa(SECOND, "/cgi-bin/client")).contains(site.lab().address(1));
         assertThat(rest().get("/applications/guestbook").findValuesAsText("url"))
                 .contains("https://" + GUESTBOOK + "/");
