@@ -164,8 +164,8 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
     }
 
     /**
-     * Allocates the ports. A Service keeps those that it has. The others go first to the Services that have an address,
-     * and then to the oldest.
+     * Allocates the ports. No Service takes one that another has. The free ones go first to the Services that have an
+     * address, and then to the oldest.
      */
     List<Allocation> allocate(Collection<Service> services) {
         Comparator<Service> priority = Comparator.comparing(
@@ -186,6 +186,7 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
         List<Allocation> allocations = new ArrayList<>();
         for (Service service : managed) {
             Allocation allocation = allocate(service, owners);
+            owners.values().removeIf(ownerName(service)::equals); // it may have moved
             if (allocation.conflict().isEmpty()) {
                 slots(service, allocation.addresses()).forEach(slot -> owners.put(slot, ownerName(service)));
             }

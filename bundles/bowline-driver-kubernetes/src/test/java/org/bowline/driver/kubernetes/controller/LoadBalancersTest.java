@@ -218,6 +218,15 @@ class LoadBalancersTest {
     }
 
     @Test
+    void aServiceThatMovesFreesItsPortsAtOnce() {
+        assign(older, 80);
+        assign(newer, 443); // and now asks for port 80 too
+
+        assertThat(allocateWithPool(older, newer, TestObjects.loadBalancer("third", 2022, 443)))
+                .isEqualTo(Map.of("older", List.of(ADDRESS), "newer", List.of(SPARE), "third", List.of(ADDRESS)));
+    }
+
+    @Test
     void aPortIsFreeAsSoonAsItsServiceNoLongerAsksForIt() {
         Service moved = TestObjects.loadBalancer("moved", 2021, 8080);
         assign(older, 8080);
