@@ -268,7 +268,7 @@ final class ActiveNode implements PathChecks.Source {
         if (state.isStale()) {
             throw new RefusedException(KubernetesRefusals.UNAVAILABLE, "The node's cache is out of date");
         }
-        return TargetRules.select(state, network.lost(), spec.addressPool());
+        return TargetRules.select(state, network.lost(), spec.config().addressPool());
     }
 
     /** Throws while a node that is not lost must stay until its replacement has joined. */

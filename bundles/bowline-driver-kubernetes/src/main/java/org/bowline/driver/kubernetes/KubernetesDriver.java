@@ -193,7 +193,8 @@ public final class KubernetesDriver implements RoleDriver {
             return RoleState.starting("The Kubernetes driver is being updated");
         }
         Optional<Cluster> cluster = cluster().filter(now -> now.id().equals(assignment.cluster()));
-        NodeSpec spec = NodeSpec.of(assignment, cluster.map(Cluster::nodes).orElse(List.of()));
+        NodeSpec spec = NodeSpec.of(
+                assignment, cluster.map(Cluster::nodes).orElse(List.of()), ReservedPorts.transports(group.view()));
         LocalNode local = open(assignment.cluster() + " " + spec.self().role() + " "
                 + spec.self().number());
         if (active == null) {

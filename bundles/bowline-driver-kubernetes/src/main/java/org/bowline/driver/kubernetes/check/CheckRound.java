@@ -126,7 +126,7 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
         if (!hosts.reports().virtualIpHolders(spec()).contains(spec().self())) {
             return Finding.SKIPPED;
         }
-        for (String address : spec().addressPool()) {
+        for (String address : spec().config().addressPool()) {
             if (!probes.isConnected(address)) {
                 return Finding.failed(
                         Owner.OTHER,

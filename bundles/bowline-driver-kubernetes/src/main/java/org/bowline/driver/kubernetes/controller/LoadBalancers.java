@@ -75,7 +75,7 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
     public static LoadBalancers of(NodeSpec spec, List<Peer> lost, HostFacts host) throws IOException {
         Optional<String> virtualIp = spec.config().virtualIp();
         if (virtualIp.isPresent()) {
-            List<String> pool = spec.addressPool();
+            List<String> pool = spec.config().addressPool();
             Optional<Subnet> lan = pool.isEmpty()
                     ? Optional.empty()
                     : Lan.of(spec.self().address()).map(Lan::subnet);

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -14,12 +15,14 @@ import org.bowline.api.cluster.ClusterParameter;
  * The parameters of a cluster.
  *
  * @param addressPool further addresses for load balancers, which the holder of the virtual IP has too
+ * @param takenByHosts the addresses that are left out of the pool, because a renumbered or restored host has them
  * @param pods the pod range, of which each node gets a /24
  * @param controlPlaneWorkloads whether ordinary pods are scheduled on control-plane nodes
  */
 public record ClusterConfig(
         Optional<String> virtualIp,
         List<String> addressPool,
+        List<String> takenByHosts,
         Subnet pods,
         Subnet services,
         boolean controlPlaneWorkloads,
@@ -101,7 +104,13 @@ public record ClusterConfig(
             }
         }
         return new ClusterConfig(
-                virtualIp, pool, pods, services, !"false".equals(values.get(WORKLOADS)), ComponentFlags.parse(values));
+                virtualIp,
+                pool,
+                List.of(),
+                pods,
+                services,
+                !"false".equals(values.get(WORKLOADS)),
+                ComponentFlags.parse(values));
     }
 
     private static Subnet range(Map<String, String> values, String name, int min, int max) throws RefusedException {
@@ -115,6 +124,15 @@ public record ClusterConfig(
                         INVALID,
                         "%s must be a unicast IPv4 network from /%d to /%d, such as 10.200.0.0/16, not '%s'"
                                 .formatted(name, min, max, value)));
+    }
+
+    /** Removes the hosts' own addresses from the pool, whose rules would lock out their users. */
+    public ClusterConfig withoutHosts(Set<String> hostAddresses) {
+        List<String> free =
+                addressPool.stream().filter(ip -> !hostAddresses.contains(ip)).toList();
+        List<String> taken =
+                addressPool.stream().filter(hostAddresses::contains).toList();
+        return new ClusterConfig(virtualIp, free, taken, pods, services, controlPlaneWorkloads, flags);
     }
 
     /** Returns the virtual IP, followed by the pool. */

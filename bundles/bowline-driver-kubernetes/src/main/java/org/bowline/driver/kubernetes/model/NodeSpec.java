@@ -11,6 +11,7 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 
 /**
@@ -33,16 +34,22 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
     /** The endpoint of a control-plane node's own API server. */
     public static final String LOCAL_API = "https://127.0.0.1:" + API_PORT;
 
-    /** Combines an assignment with the stages of the cluster's nodes. */
-    public static NodeSpec of(Assignment assignment, List<Cluster.Node> nodes) throws RefusedException {
+    /**
+     * Combines an assignment with the stages of the cluster's nodes.
+     *
+     * @param transports the endpoints of all linked hosts
+     */
+    public static NodeSpec of(Assignment assignment, List<Cluster.Node> nodes, List<Endpoint> transports)
+            throws RefusedException {
         Set<HostId> leaving = nodes.stream()
                 .filter(node -> node.stage() == Cluster.Stage.LEAVING)
                 .map(Cluster.Node::host)
                 .collect(Collectors.toUnmodifiableSet());
         // Once a node has joined, there is data, and a second bootstrap would replace it with an empty cluster.
         boolean empty = !nodes.isEmpty() && nodes.stream().noneMatch(node -> node.stage() == Cluster.Stage.JOINED);
-        return new NodeSpec(
-                assignment, ClusterConfig.parse(assignment.parameters()), leaving, assignment.first() && empty);
+        Set<String> hostAddresses = transports.stream().map(Endpoint::ip).collect(Collectors.toSet());
+        ClusterConfig config = ClusterConfig.parse(assignment.parameters()).withoutHosts(hostAddresses);
+        return new NodeSpec(assignment, config, leaving, assignment.first() && empty);
     }
 
     public Peer self() {
@@ -92,14 +99,6 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
 
     public boolean isLeaving(Peer node) {
         return leaving.contains(node.host());
-    }
-
-    /** Returns the usable part of the pool. A renumbered or restored node may have taken one of its addresses. */
-    public List<String> addressPool() {
-        return config.addressPool().stream()
-                .filter(address ->
-                        nodes().stream().noneMatch(node -> node.address().equals(address)))
-                .toList();
     }
 
     /** Returns the API endpoint of the kubelet and kube-proxy. An nftables rule leads it to a working API server. */

@@ -63,17 +63,9 @@ record FirewallRules(
         return addresses;
     }
 
-    /** Closing an address that a host has in a second network would lock out its users. */
-    private List<String> pool() {
-        return spec.addressPool().stream()
-                .filter(address ->
-                        transports.stream().noneMatch(endpoint -> endpoint.ip().equals(address)))
-                .toList();
-    }
-
     /** kube-proxy serves an address on every interface, but one in a second network is only for that network. */
     private String closeOtherNetworks() {
-        return pool().stream()
+        return spec.config().addressPool().stream()
                 .filter(address -> !lan.subnet().contains(address))
                 .map(address -> Optional.ofNullable(poolDevices.get(address))
                                 .map(device -> "iifname != " + Forwarding.quote(device) + " ")
@@ -84,7 +76,7 @@ record FirewallRules(
 
     /** The holder of the pool does not offer its own ports there. */
     private String closePool() {
-        List<String> pool = pool();
+        List<String> pool = spec.config().addressPool();
         return pool.isEmpty()
                 ? ""
                 : "ip daddr { %s } meta l4proto != icmp ct state new drop".formatted(String.join(", ", pool));

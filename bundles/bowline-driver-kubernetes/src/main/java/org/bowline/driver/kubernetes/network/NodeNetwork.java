@@ -69,7 +69,7 @@ public final class NodeNetwork {
                 .orElseThrow(() -> new NotReadyException("No control-plane node has an IPv4 address"));
         List<Peer> forKubelet = spec.isControlPlane() ? kubeletServers(spec, nodes) : servers;
         ApiServers apiServers = new ApiServers(addresses(servers), addresses(forKubelet), addresses(lost));
-        Map<String, String> poolDevices = Lan.devicesFor(spec.addressPool());
+        Map<String, String> poolDevices = Lan.devicesFor(spec.config().addressPool());
         pods.update(spec, lan, apiServers, transports.get(), poolDevices);
         virtualIp.update(spec, lan, poolDevices);
         return lan;

@@ -32,13 +32,10 @@ final class NetworkRules {
         for (Ingress ingress : state.ingresses().all()) {
             Traefik.checkClass(state, ingress).ifPresent(problems::add);
         }
-        for (Peer node : hosts.spec().nodes()) {
-            if (hosts.spec().config().addressPool().contains(node.address())) {
-                problems.add(new Reason(
-                        "The address pool contains %s, which is the address of %s"
-                                .formatted(node.address(), hosts.hostName(node)),
-                        "Remove that address from the pool in the cluster's settings. No Service gets it."));
-            }
+        for (String address : hosts.spec().config().takenByHosts()) {
+            problems.add(new Reason(
+                    "The address pool contains " + address + ", which is the own address of a linked host",
+                    "Remove that address from the pool in the cluster's settings. No Service gets it."));
         }
         for (Service service : state.services().all()) {
             checkLocalTraffic(hosts, state, service).ifPresent(problems::add);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterParameter;
@@ -24,6 +25,7 @@ class ClusterConfigTest {
         assertThat(config)
                 .isEqualTo(new ClusterConfig(
                         Optional.empty(),
+                        List.of(),
                         List.of(),
                         Subnet.of("172.28.0.0", 16),
                         Subnet.of("172.29.0.0", 16),
@@ -86,5 +88,18 @@ class ClusterConfigTest {
         assertThatThrownBy(() -> withPool(pool))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining(cause);
+    }
+
+    @Test
+    void aHostsOwnAddressIsNeitherInThePoolNorFloating() throws RefusedException {
+        ClusterConfig config = ClusterConfig.parse(Map.of(
+                        "virtual-ip", "192.0.2.100",
+                        "address-pool", "192.0.2.101,198.51.100.5",
+                        "pod-range", "10.244.0.0/16",
+                        "service-range", "10.96.0.0/16"))
+                .withoutHosts(Set.of("192.0.2.1", "198.51.100.5"));
+
+        assertThat(config.floatingAddresses()).containsExactly("192.0.2.100", "192.0.2.101");
+        assertThat(config.takenByHosts()).containsExactly("198.51.100.5");
     }
 }

@@ -104,7 +104,9 @@ public final class TestCluster {
         List<Peer> all = List.copyOf(nodes);
         Assignment assignment = new Assignment(
                 id, "plant", Optional.of(bundle), Map.of(), "", self.equals(FIRST), self, all, all, parameters);
-        return new NodeSpec(assignment, ClusterConfig.parse(parameters), Set.copyOf(leaving), false);
+        ClusterConfig config = ClusterConfig.parse(parameters)
+                .withoutHosts(nodes.stream().map(Peer::address).collect(Collectors.toSet()));
+        return new NodeSpec(assignment, config, Set.copyOf(leaving), false);
     }
 
     public ClusterHosts seenFrom(Peer self) throws RefusedException {

@@ -59,6 +59,7 @@ public final class TestNodes {
                         peers,
                         peers,
                         PARAMETERS),
-                nodes);
+                nodes,
+                List.of());
     }
 }

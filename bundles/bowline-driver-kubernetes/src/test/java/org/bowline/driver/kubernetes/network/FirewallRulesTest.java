@@ -64,7 +64,7 @@ class FirewallRulesTest {
 
     @Test
     void aHostWhoseAddressIsInThePoolStaysOpen() throws IOException {
-        cluster.parameters.put("address-pool", FIRST.address() + " 192.0.2.77 192.0.2.101");
+        cluster.parameters.put("address-pool", FIRST.address() + " 192.0.2.101");
 
         assertThat(rules(new Forwarding(List.of(), List.of(), List.of()), Map.of()))
                 .contains("ip daddr { 192.0.2.101 } meta l4proto != icmp ct state new drop");
