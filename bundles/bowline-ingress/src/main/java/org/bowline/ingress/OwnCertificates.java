@@ -36,7 +36,7 @@ final class OwnCertificates {
             "Pass the server's certificate, its chain and its unencrypted private key in PEM format.");
 
     private static final int MAX_SIZE = 64 << 10; // characters
-    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5); // for one that has just been issued
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5); // the issuer's clock may be ahead
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?[a-z0-9.-]{1,253}");
 
     private OwnCertificates() {}

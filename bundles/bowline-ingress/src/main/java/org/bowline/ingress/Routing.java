@@ -153,7 +153,7 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                 .toList();
     }
 
-    /** @param rank from 0, for the shortest path */
+    /** Returns an Ingress for any name. The rank starts at 0, for the shortest path. */
     private static Ingress copy(Ingress original, HTTPIngressPath path, int rank) {
         ObjectMeta source = original.getMetadata();
         Map<String, String> options = new TreeMap<>(source.getAnnotations());

@@ -30,7 +30,7 @@ spec:
     - {name: web, port: 80, targetPort: web, protocol: TCP}
     - {name: websecure, port: 443, targetPort: websecure, protocol: TCP}
 ---
-# Traefik's internal port answers with status 404, except for /ping.
+# The entry point on this port has no routes, so it answers with status 404.
 apiVersion: v1
 kind: Service
 metadata: {name: traefik-not-found, namespace: kube-system, labels: {app.kubernetes.io/managed-by: bowline}}
@@ -38,7 +38,7 @@ spec:
   clusterIP: None
   selector: {app.kubernetes.io/name: traefik}
   ports:
-    - {name: http, port: 8080, protocol: TCP}
+    - {name: http, port: 8404, protocol: TCP}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -67,6 +67,7 @@ spec:
             - --global.sendAnonymousUsage=false
             - --ping=true
             - --entryPoints.traefik.address=:8080
+            - --entryPoints.notfound.address=:8404
             - --entryPoints.web.address=:8000
             - --entryPoints.web.asDefault=true
             - --entryPoints.websecure.address=:8443
