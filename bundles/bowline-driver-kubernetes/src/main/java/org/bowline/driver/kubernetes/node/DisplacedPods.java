@@ -24,6 +24,9 @@ final class DisplacedPods {
     /** Their controllers delete a failed pod at once, and the replacement usually needs the same node. */
     private static final Set<String> BOUND_TO_NODE = Set.of("StatefulSet", "DaemonSet");
 
+    /** Their pods restart their containers, so they never finish on their own. */
+    private static final Set<String> LONG_RUNNING = Set.of("ReplicaSet", "StatefulSet", "DaemonSet");
+
     private static final int PAGE_SIZE = 50; // pods, which stay below the client's limit for a response
 
     // Workers do not load the Kubernetes client, so these records declare the few fields that are needed.
@@ -137,11 +140,22 @@ final class DisplacedPods {
     private static Optional<String> rejection(Pod earlier, List<Pod> now) {
         return now.stream()
                 .filter(pod -> pod.metadata().uid().equals(earlier.metadata().uid()))
+                .filter(pod -> isRejected(pod.status()) || hasEndedUnexpectedly(pod))
                 .map(Pod::status)
-                .filter(DisplacedPods::isRejected)
                 .map(status -> "The kubelet has stopped the pod " + earlier.name() + ": "
-                        + Objects.requireNonNullElse(status.message(), status.reason()))
+                        + Objects.requireNonNullElse(
+                                status.message(),
+                                Objects.requireNonNullElse(status.reason(), "no reason was reported")))
                 .findFirst();
+    }
+
+    /** The kubelet may report a rejected pod only with the phase that results from its containers' exit codes. */
+    private static boolean hasEndedUnexpectedly(Pod pod) {
+        return List.of("Succeeded", "Failed").contains(pod.status().phase())
+                && pod.metadata().deletionTimestamp() == null
+                && pod.owner()
+                        .filter(owner -> LONG_RUNNING.contains(owner.kind()))
+                        .isPresent();
     }
 
     private static boolean isRejected(Status status) {

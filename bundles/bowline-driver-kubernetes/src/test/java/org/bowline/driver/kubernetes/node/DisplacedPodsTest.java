@@ -56,6 +56,18 @@ class DisplacedPodsTest {
     }
 
     @Test
+    void reportsARejectedPodWhoseContainersHaveExitedCleanly() throws IOException {
+        Status succeeded = new Status("Succeeded", null, null);
+        begin(pod("job", "Job", RUNNING), pod("web-a", "ReplicaSet", RUNNING));
+        Metadata deleted = new Metadata("uid-web-a", "shop", "web-a", List.of(new Owner("ReplicaSet", "owner")), "now");
+
+        assertThat(find(pod("job", "Job", succeeded), new Pod(deleted, succeeded)))
+                .isEmpty();
+        assertThat(find(pod("web-a", "ReplicaSet", succeeded)))
+                .hasValueSatisfying(cause -> assertThat(cause).contains("shop/web-a"));
+    }
+
+    @Test
     void reportsADatabaseWhoseReplacementCannotBeScheduled() throws IOException {
         begin(pod("db-0", "StatefulSet", RUNNING), pod("db-1", "StatefulSet", RUNNING));
 
