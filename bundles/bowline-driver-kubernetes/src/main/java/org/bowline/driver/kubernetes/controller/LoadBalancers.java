@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -185,8 +184,8 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
         }
         List<Allocation> allocations = new ArrayList<>();
         for (Service service : managed) {
+            owners.values().removeIf(ownerName(service)::equals); // it takes them again unless it has to move
             Allocation allocation = allocate(service, owners);
-            owners.values().removeIf(ownerName(service)::equals); // it may have moved
             if (allocation.conflict().isEmpty()) {
                 slots(service, allocation.addresses()).forEach(slot -> owners.put(slot, ownerName(service)));
             }
@@ -221,15 +220,13 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
                     + " is neither the virtual IP nor in the cluster's address pool";
             return new Allocation(service, List.of(), Optional.of(why));
         }
-        Predicate<Slot> isTaken =
-                slot -> owners.containsKey(slot) && !owners.get(slot).equals(ownerName(service));
         for (List<String> candidate : candidates) {
-            if (slots(service, candidate).stream().noneMatch(isTaken)) {
+            if (slots(service, candidate).stream().noneMatch(owners::containsKey)) {
                 return new Allocation(service, candidate, Optional.empty());
             }
         }
         Slot taken = slots(service, candidates.get(0)).stream()
-                .filter(isTaken)
+                .filter(owners::containsKey)
                 .findFirst()
                 .orElseThrow();
         return new Allocation(
