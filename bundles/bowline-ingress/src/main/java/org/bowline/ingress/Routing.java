@@ -72,8 +72,8 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
     Optional<String> defaultHost() {
         boolean taken = ingresses().stream()
                 .map(Ingress::getSpec)
-                .anyMatch(spec ->
-                        spec.getRules().isEmpty() || spec.getRules().stream().anyMatch(rule -> rule.getHost() == null));
+                .anyMatch(spec -> spec.getDefaultBackend() != null
+                        || spec.getRules().stream().anyMatch(rule -> rule.getHost() == null));
         return hosts().keySet().stream()
                 .filter(host -> !taken
                         && (settings.defaultHost().isEmpty()

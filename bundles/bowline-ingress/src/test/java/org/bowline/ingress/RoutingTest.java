@@ -3,6 +3,7 @@ package org.bowline.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
@@ -62,6 +63,13 @@ class RoutingTest {
         add("any", "null", "/");
 
         assertThat(routing("wiki.site.internal").generated()).isEmpty();
+    }
+
+    @Test
+    void aDefaultBackendIsNotHidden() {
+        add("shop", "shop.site.internal", "/api").getSpec().setDefaultBackend(new IngressBackend());
+
+        assertThat(routing("").generated()).isEmpty();
     }
 
     @Test
