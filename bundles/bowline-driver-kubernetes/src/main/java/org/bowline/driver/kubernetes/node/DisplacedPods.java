@@ -24,13 +24,10 @@ final class DisplacedPods {
     /** Their controllers delete a failed pod at once, and the replacement usually needs the same node. */
     private static final Set<String> BOUND_TO_NODE = Set.of("StatefulSet", "DaemonSet");
 
-    /** Their pods restart their containers, so they never finish on their own. */
-    private static final Set<String> LONG_RUNNING = Set.of("ReplicaSet", "StatefulSet", "DaemonSet");
-
     private static final int PAGE_SIZE = 50; // pods, which stay below the client's limit for a response
 
     // Workers do not load the Kubernetes client, so these records declare the few fields that are needed.
-    record Pod(Metadata metadata, Status status) {
+    record Pod(Metadata metadata, Spec spec, Status status) {
         private boolean runs() {
             return status.phase().equals("Running") && metadata.deletionTimestamp() == null;
         }
@@ -59,6 +56,8 @@ final class DisplacedPods {
             String name,
             @Nullable List<Owner> ownerReferences,
             @Nullable String deletionTimestamp) {}
+
+    record Spec(String restartPolicy) {}
 
     record Owner(String kind, String uid) {}
 
@@ -153,9 +152,7 @@ final class DisplacedPods {
     private static boolean hasEndedUnexpectedly(Pod pod) {
         return List.of("Succeeded", "Failed").contains(pod.status().phase())
                 && pod.metadata().deletionTimestamp() == null
-                && pod.owner()
-                        .filter(owner -> LONG_RUNNING.contains(owner.kind()))
-                        .isPresent();
+                && pod.spec().restartPolicy().equals("Always"); // so it never finishes on its own
     }
 
     private static boolean isRejected(Status status) {

@@ -11,6 +11,7 @@ import org.bowline.driver.kubernetes.node.DisplacedPods.Owner;
 import org.bowline.driver.kubernetes.node.DisplacedPods.Pod;
 import org.bowline.driver.kubernetes.node.DisplacedPods.Snapshot;
 import org.bowline.driver.kubernetes.node.DisplacedPods.Source;
+import org.bowline.driver.kubernetes.node.DisplacedPods.Spec;
 import org.bowline.driver.kubernetes.node.DisplacedPods.Status;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,8 @@ class DisplacedPodsTest {
     private String capacity = "110";
 
     private static Pod pod(String name, String ownerKind, Status status) {
-        return new Pod(new Metadata("uid-" + name, "shop", name, List.of(new Owner(ownerKind, "owner")), null), status);
+        Metadata metadata = new Metadata("uid-" + name, "shop", name, List.of(new Owner(ownerKind, "owner")), null);
+        return new Pod(metadata, new Spec(ownerKind.equals("Job") ? "Never" : "Always"), status);
     }
 
     private Source node(Pod... pods) {
@@ -61,10 +63,18 @@ class DisplacedPodsTest {
         begin(pod("job", "Job", RUNNING), pod("web-a", "ReplicaSet", RUNNING));
         Metadata deleted = new Metadata("uid-web-a", "shop", "web-a", List.of(new Owner("ReplicaSet", "owner")), "now");
 
-        assertThat(find(pod("job", "Job", succeeded), new Pod(deleted, succeeded)))
+        assertThat(find(pod("job", "Job", succeeded), new Pod(deleted, new Spec("Always"), succeeded)))
                 .isEmpty();
         assertThat(find(pod("web-a", "ReplicaSet", succeeded)))
                 .hasValueSatisfying(cause -> assertThat(cause).contains("shop/web-a"));
+    }
+
+    @Test
+    void reportsARejectedPodOfAnOperator() throws IOException {
+        begin(pod("db-1", "Cluster", RUNNING));
+
+        assertThat(find(pod("db-1", "Cluster", new Status("Succeeded", null, null))))
+                .isPresent();
     }
 
     @Test
