@@ -12,13 +12,14 @@ import java.util.List;
 public record Detour(String address, String protocol, int port, String node, boolean closing) {
     /**
      * Returns the rules for nftables. The node also needs the ICMP errors of path MTU discovery, which are addressed to
-     * the load balancer. Each node ignores those about another node's connections.
+     * the load balancer. Each node ignores those about another node's connections; see also {@code detours.nft}.
      */
     List<String> rules(String device) {
         String copy = "dup to %s device \"%s\"".formatted(node, device);
         return List.of(
                 "ip daddr %s %s dport %d %s%s drop"
                         .formatted(address, protocol, port, closing ? "tcp flags & syn == 0 " : "", copy),
-                "ip daddr %s icmp type destination-unreachable icmp code frag-needed %s".formatted(address, copy));
+                "ip daddr %s icmp type destination-unreachable icmp code frag-needed ip dscp set 11 %s"
+                        .formatted(address, copy));
     }
 }

@@ -93,7 +93,10 @@ public final class PodNetwork {
         if (appliedDetours != null) {
             return appliedDetours;
         }
-        return Files.exists(DETOURS) ? List.of(Json.read(Files.readAllBytes(DETOURS), Detour[].class)) : List.of();
+        if (Files.notExists(DETOURS)) {
+            return List.of();
+        }
+        return List.of(Json.parse(Files.readString(DETOURS), Detour[].class).orElse(new Detour[0]));
     }
 
     /** These rules have a table of their own, so that a kernel without {@code nft_dup_ipv4} loses nothing else. */
