@@ -202,7 +202,7 @@ public abstract class ModuleFixture {
                 yield stale ? server.state().withAge(ClusterState.MAX_AGE) : server.state();
             }
             case "watch" -> server.watch((Runnable) arguments[0]);
-            case "network" -> new NetworkOffer(new LoadBalancers(List.of(), Set.of())::conflicts, Set.of(22), true);
+            case "network" -> new NetworkOffer(new LoadBalancers(List.of(), Set.of())::preview, Set.of(22), true);
             case "helm" -> TestApiServer.program("helm");
             case "kubeconfig" -> kubeconfig;
             case "nodes" -> Stream.concat(Stream.of(self), otherNodes.stream()).toList();

@@ -89,23 +89,29 @@ final class NetworkCheck {
                         values(resource, Requirement.Type.LOAD_BALANCER_ADDRESS)));
             }
         }
-        Map<String, String> conflicts = offer.loadBalancers().conflicts(services);
-        String pool = ". Choose another port, or add an address to the cluster's address pool";
-        own.forEach((name, resource) -> {
-            if (conflicts.containsKey(name)) {
-                report(
-                        resource,
-                        Requirement.Type.LOAD_BALANCER_PORT,
-                        "would get no address. " + conflicts.get(name) + pool);
-            }
-        });
-        if (ingress.isPresent() && conflicts.containsKey(Traefik.SERVICE)) {
+        Map<String, NetworkOffer.Outcome> outcomes = offer.loadBalancers().preview(services);
+        own.forEach((name, resource) -> checkOutcome(resource, Objects.requireNonNull(outcomes.get(name))));
+        Optional<String> ofTraefik =
+                Optional.ofNullable(outcomes.get(Traefik.SERVICE)).flatMap(NetworkOffer.Outcome::conflict);
+        if (ingress.isPresent() && ofTraefik.isPresent()) {
             report(
                     ingress.get(),
                     Requirement.Type.INGRESS_CLASS,
-                    "needs the ports 80 and 443 for Traefik. " + conflicts.get(Traefik.SERVICE)
+                    "needs the ports 80 and 443 for Traefik. " + ofTraefik.get()
                             + ". Give that Service another port, or add an address to the cluster's address pool");
         }
+    }
+
+    private void checkOutcome(Resource service, NetworkOffer.Outcome outcome) {
+        outcome.conflict()
+                .ifPresent(why -> report(
+                        service,
+                        Requirement.Type.LOAD_BALANCER_PORT,
+                        "would get no address. " + why
+                                + ". Choose another port, or add an address to the cluster's address pool"));
+        outcome.movesTo()
+                .ifPresent(address -> plan.warn("The Service %s moves to %s, so its clients must use that address"
+                        .formatted(service.name(), address)));
     }
 
     /** @param ports such as {@code 80/TCP}. The dry run reports those that are not numbers */

@@ -44,7 +44,7 @@ class NetworkCheckTest {
                         plan,
                         next,
                         ClusterState.of(objects),
-                        new NetworkOffer(balancers::conflicts, Set.of(22), enforced))
+                        new NetworkOffer(balancers::preview, Set.of(22), enforced))
                 .run();
         return plan.build("1.0.0", "", Values.NONE, next);
     }
@@ -76,6 +76,24 @@ class NetworkCheckTest {
 
         assertThat(refusal(BALANCER.formatted("a").replace("{port: 80}", "{port: 80}, {port: 81}")))
                 .isEmpty();
+    }
+
+    @Test
+    void anUpgradeThatChangesTheAddressGetsAWarning() throws IOException {
+        pool = List.of("192.0.2.101");
+        installed = Fixtures.revision(BALANCER.formatted("a"));
+        String serving = """
+                metadata: {name: %s, namespace: %s, creationTimestamp: "2021-01-01T00:00:00Z"}
+                spec: {type: LoadBalancer, ports: [{port: %3$d, protocol: TCP}]}
+                status: {loadBalancer: {ingress: [{ip: 192.0.2.100, ports: [{port: %3$d, protocol: TCP}]}]}}""";
+        String namespace = installed.rendered().resources().get(0).namespace();
+        objects.add(Fixtures.object(Service.class, serving.formatted("a", namespace, 80)));
+        objects.add(Fixtures.object(Service.class, serving.formatted("b", "other", 81)));
+
+        assertThat(check(BALANCER.formatted("a")).warnings()).isEmpty();
+        assertThat(check(BALANCER.formatted("a").replace("{port: 80}", "{port: 80}, {port: 81}"))
+                        .warnings())
+                .anyMatch(warning -> warning.contains("192.0.2.101"));
     }
 
     @Test

@@ -76,9 +76,7 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
     public NetworkOffer network() throws IOException {
         LoadBalancers balancers = LoadBalancers.of(driver.controlPlane().spec(), List.of(), host.facts());
         return new NetworkOffer(
-                balancers::conflicts,
-                driver.reservedPorts(),
-                driver.modules().has(NetworkModule.Feature.NETWORK_POLICY));
+                balancers::preview, driver.reservedPorts(), driver.modules().has(NetworkModule.Feature.NETWORK_POLICY));
     }
 
     @Override

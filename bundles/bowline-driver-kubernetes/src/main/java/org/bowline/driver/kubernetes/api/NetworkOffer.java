@@ -3,6 +3,7 @@ package org.bowline.driver.kubernetes.api;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,11 +16,19 @@ public record NetworkOffer(Allocator loadBalancers, Set<Integer> reservedPorts, 
     /** Tries out the allocation of load balancers. It changes nothing, and does not block. */
     public interface Allocator {
         /**
-         * Returns why a Service would get no address if only these existed, as a sentence by {@code namespace/name}.
-         * Services without a creation time come last.
+         * Returns what each Service would get if only these existed, by {@code namespace/name}. Services without a
+         * creation time come last.
          */
-        Map<String, String> conflicts(Collection<Service> services);
+        Map<String, Outcome> preview(Collection<Service> services);
     }
+
+    /**
+     * What a Service would get.
+     *
+     * @param conflict why it would get no address, as a sentence
+     * @param movesTo its new address, if it would have to leave its current one
+     */
+    public record Outcome(Optional<String> conflict, Optional<String> movesTo) {}
 
     public NetworkOffer {
         reservedPorts = Set.copyOf(reservedPorts);

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.HostFacts;
+import org.bowline.driver.kubernetes.api.NetworkOffer;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
@@ -151,20 +153,23 @@ public record LoadBalancers(List<String> addresses, List<String> pool, List<Stri
                 .flatMap(balancer -> balancer.getIngress().stream());
     }
 
-    /** See {@link org.bowline.driver.kubernetes.api.NetworkOffer.Allocator}. */
-    public Map<String, String> conflicts(Collection<Service> services) {
-        Map<String, String> conflicts = new HashMap<>();
+    /** See {@link NetworkOffer.Allocator}. */
+    public Map<String, NetworkOffer.Outcome> preview(Collection<Service> services) {
+        Map<String, NetworkOffer.Outcome> outcomes = new HashMap<>();
         for (Allocation allocation : allocate(services)) {
-            allocation
-                    .conflict()
-                    .ifPresent(why -> conflicts.put(KubernetesObjects.fullName(allocation.service()), why));
+            List<String> current = addressesOf(allocation.service());
+            boolean moves = !current.isEmpty() && Collections.disjoint(current, allocation.addresses());
+            Optional<String> movesTo = moves ? allocation.addresses().stream().findFirst() : Optional.empty();
+            outcomes.put(
+                    KubernetesObjects.fullName(allocation.service()),
+                    new NetworkOffer.Outcome(allocation.conflict(), movesTo));
         }
-        return conflicts;
+        return outcomes;
     }
 
     /**
-     * Allocates the ports. No Service takes one that another has. The free ones go first to the Services that have an
-     * address, and then to the oldest.
+     * Allocates the ports. No Service takes one that another can keep. The free ones go first to the Services that have
+     * an address, and then to the oldest.
      */
     List<Allocation> allocate(Collection<Service> services) {
         Comparator<Service> priority = Comparator.comparing(
