@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -97,6 +98,9 @@ public final class KubernetesDrainer implements NodeDrainer {
         List<Pod> leaving = ApiCalls.list(
                 api.pods().inAnyNamespace().withField("spec.nodeName", name.get()),
                 pod -> DrainRules.holdsDrain(pod, Instant.now(), elapsed));
+        if (!leaving.isEmpty() && !ApiCalls.get(() -> controllersHaveSeenCordon(api, name.get()))) {
+            return Optional.of("a working kube-controller-manager");
+        }
         Optional<String> waitsFor =
                 leaving.stream().findFirst().map(pod -> "the pod " + KubernetesObjects.fullName(pod) + " to leave");
         for (Pod pod : rules.nextEvictions(leaving, elapsed.compareTo(PATIENCE) < 0)) {
@@ -105,6 +109,16 @@ public final class KubernetesDrainer implements NodeDrainer {
             }
         }
         return waitsFor;
+    }
+
+    /**
+     * After a restart of the leading controller manager, all instances are healthy, but none acts for about 20 s. An
+     * evicted pod would stop while its Service still leads to it. The taint of a cordoned node shows that one acts.
+     */
+    private static boolean controllersHaveSeenCordon(KubernetesClient api, String name) {
+        return Stream.ofNullable(api.nodes().withName(name).get())
+                .flatMap(node -> node.getSpec().getTaints().stream())
+                .anyMatch(taint -> taint.getKey().equals("node.kubernetes.io/unschedulable"));
     }
 
     private static void beginMaintenance(KubernetesClient api, String name, boolean cordon) {

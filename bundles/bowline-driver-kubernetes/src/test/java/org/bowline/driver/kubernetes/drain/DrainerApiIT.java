@@ -6,6 +6,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -71,6 +72,9 @@ class DrainerApiIT {
         budget.getStatus().setObservedGeneration(1L);
         api.resource(budget).updateStatus();
 
+        drainer.drain(FIRST.host(), Duration.ZERO);
+        taintAsTheControllerManagerWould();
+
         assertThat(drainer.drain(FIRST.host(), Duration.ZERO).orElseThrow()).contains("Budget", "default/web-1");
         assertThat(isCordoned()).isTrue();
         SERVER.awaitState(state -> KubernetesDrainer.isUnderMaintenance(state, FIRST.name()));
@@ -87,6 +91,22 @@ class DrainerApiIT {
 
         assertThat(isCordoned()).isFalse();
         SERVER.awaitState(state -> !KubernetesDrainer.isUnderMaintenance(state, FIRST.name()));
+    }
+
+    private void taintAsTheControllerManagerWould() {
+        Node node = api.nodes().withName(FIRST.name()).get();
+        node.getSpec().getTaints().add(new Taint("NoSchedule", "node.kubernetes.io/unschedulable", null, null));
+        api.resource(node).update();
+    }
+
+    @Test
+    void noPodIsEvictedWhileNoControllerWouldRemoveItFromItsService() throws IOException {
+        run(TestObjects.replica("web", 1, FIRST));
+
+        assertThat(drainer.drain(FIRST.host(), Duration.ZERO))
+                .hasValueSatisfying(waitsFor -> assertThat(waitsFor).contains("kube-controller-manager"));
+        assertThat(api.pods().inNamespace("default").withName("web-1").require().isMarkedForDeletion())
+                .isFalse();
     }
 
     @Test
