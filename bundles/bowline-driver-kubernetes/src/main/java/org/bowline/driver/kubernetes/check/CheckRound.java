@@ -21,7 +21,6 @@ import org.bowline.driver.kubernetes.model.CheckReport.Check;
 import org.bowline.driver.kubernetes.model.CheckReport.State;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
 import org.bowline.driver.kubernetes.model.NodeSpec;
-import org.bowline.driver.kubernetes.model.Subnet;
 
 /**
  * Runs each check once, and finds the cause of a failure by trying the direct path. Single use.
@@ -235,22 +234,20 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
         return entrances;
     }
 
-    /** Returns an address at which another node serves the port to users. */
+    /**
+     * Returns an address at which another node serves the port to users. A Service for local traffic has none: a node
+     * without a pod drops the packets that it would forward, and a node with one could get its own packets back.
+     */
     private Optional<InetSocketAddress> remoteEntrance(PublishedService service, PublishedPort port) {
+        if (service.local()) {
+            return Optional.empty();
+        }
         List<Peer> holders = hosts.reports().virtualIpHolders(spec());
-        // The holder may send the packets of a local Service to any node with a pod, and a node drops its own.
-        Subnet ownPods = spec().config().podSubnet(spec().self());
-        boolean mayReturn = service.local()
-                && (port.endpoints().size() == CheckTargets.MAX_ENDPOINTS
-                        || port.endpoints().stream()
-                                .map(Endpoint::address)
-                                .anyMatch(ip -> ownPods.contains(ip)
-                                        || ip.equals(spec().self().address())));
         boolean atVirtualIp = port.port() != 0 && service.address().isEmpty();
-        if (atVirtualIp && !mayReturn && !holders.isEmpty() && !holders.contains(spec().self())) {
+        if (atVirtualIp && !holders.isEmpty() && !holders.contains(spec().self())) {
             return spec().config().virtualIp().map(address -> at(address, port.port()));
         }
-        return port.nodePort() == 0 || service.local()
+        return port.nodePort() == 0
                 ? Optional.empty()
                 : neighbours().stream().findFirst().map(node -> at(node.address(), port.nodePort()));
     }

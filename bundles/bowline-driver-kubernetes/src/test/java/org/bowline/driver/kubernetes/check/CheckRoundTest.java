@@ -197,6 +197,17 @@ class CheckRoundTest implements Probes {
     }
 
     @Test
+    void aServiceForLocalTrafficIsNotCheckedFromTheNetwork() throws IOException {
+        broken.add("lan 192.0.2.100:80"); // kube-proxy drops these packets on a node without a pod
+        CheckTargets targets = new CheckTargets(dnsPods, List.of(new PublishedService("shop/web", "", true, ports)));
+
+        for (Peer node : List.of(SECOND, WORKER)) {
+            assertThat(new CheckRound(cluster.seenFrom(node), Optional.of(targets), this, service -> true).run())
+                    .containsEntry(Check.PUBLISHED_PORTS, Finding.PASSED);
+        }
+    }
+
+    @Test
     void aPortOnWhichNothingListensIsNoFailureIfAnotherWorks() throws IOException {
         ports.add(0, new PublishedPort(443, 0, List.of(new Endpoint("web-1", "10.244.2.5", 8443))));
         broken.addAll(List.of("192.0.2.100:443", "10.244.2.5:8443"));
