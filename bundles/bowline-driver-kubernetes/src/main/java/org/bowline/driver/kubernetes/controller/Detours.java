@@ -5,9 +5,11 @@ import io.fabric8.kubernetes.api.model.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.network.Detour;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a node for each load balancer with {@code externalTrafficPolicy: Local} that has no pod on this one. It keeps
- * that node for as long as it has a ready pod, because the open connections are there. Not thread-safe.
+ * that node for as long as it can, because the open connections are there. Not thread-safe.
  */
 public final class Detours {
     private @Nullable Inputs lastInputs;
@@ -57,9 +59,13 @@ public final class Detours {
             String address = LoadBalancers.addressesOf(service).get(0);
             List<String> candidates = LoadBalancers.nodesWithPods(service, state, lost);
             boolean servedHere = candidates.contains(spec.self().name());
+            // A pod that is stopping keeps its connections, unless new ones must go to a third node.
+            List<String> stopping =
+                    servedHere || candidates.isEmpty() ? nodesWithStoppingPods(service, state, lost) : List.of();
             Optional<Peer> target = Stream.concat(
-                            chosenNodes(spec, service, current), servedHere ? Stream.empty() : candidates.stream())
-                    .filter(candidates::contains)
+                            chosenNodes(spec, service, current)
+                                    .filter(node -> candidates.contains(node) || stopping.contains(node)),
+                            servedHere ? Stream.empty() : candidates.stream())
                     .flatMap(node -> spec.nodeNamed(node).stream())
                     .filter(node -> lan.isHostAddress(node.address()))
                     .findFirst();
@@ -70,6 +76,15 @@ public final class Detours {
             }
         }
         return List.copyOf(detours);
+    }
+
+    private static List<String> nodesWithStoppingPods(Service service, ClusterState state, List<Peer> lost) {
+        Map<String, String> selector = service.getSpec().getSelector();
+        return state.pods().in(service.getMetadata().getNamespace()).stream()
+                .filter(pod -> pod.isMarkedForDeletion() && KubernetesObjects.hasLabels(pod, selector))
+                .flatMap(pod -> Stream.ofNullable(pod.getSpec().getNodeName()))
+                .filter(name -> lost.stream().noneMatch(node -> node.name().equals(name)))
+                .toList();
     }
 
     /** Returns the names of the nodes to which the ports of a Service lead now. */

@@ -6,6 +6,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ class DetoursTest {
             .endStatus()
             .build();
     private List<Peer> lost = List.of();
+    private List<Peer> stopping = List.of();
     private List<Detour> current = List.of();
 
     DetoursTest() throws IOException {}
@@ -44,7 +46,9 @@ class DetoursTest {
     private List<String> targets(Peer... withPods) throws IOException {
         List<HasMetadata> objects = new ArrayList<>(List.of(service));
         for (Peer node : withPods) {
-            objects.add(TestObjects.replica("web", node.number() + 1, node));
+            Pod pod = TestObjects.replica("web", node.number() + 1, node);
+            pod.getMetadata().setDeletionTimestamp(stopping.contains(node) ? "2027-01-01T00:00:00Z" : null);
+            objects.add(pod);
         }
         current = new Detours()
                 .select(cluster.spec(FIRST), Subnet.of("192.0.2.0", 24), ClusterState.of(objects), lost, current);
@@ -59,6 +63,17 @@ class DetoursTest {
         assertThat(targets(WORKER)).containsExactly(WORKER.address());
         assertThat(targets(SECOND, WORKER)).containsExactly(WORKER.address());
         assertThat(targets(FIRST, SECOND, WORKER)).containsExactly("closing " + WORKER.address());
+    }
+
+    @Test
+    void aStoppingPodKeepsItsConnectionsUnlessAThirdNodeTakesOver() throws IOException {
+        assertThat(targets(WORKER)).containsExactly(WORKER.address());
+
+        stopping = List.of(WORKER);
+
+        assertThat(targets(WORKER)).containsExactly(WORKER.address());
+        assertThat(targets(FIRST, WORKER)).containsExactly("closing " + WORKER.address());
+        assertThat(targets(SECOND, WORKER)).containsExactly(SECOND.address());
     }
 
     @Test
