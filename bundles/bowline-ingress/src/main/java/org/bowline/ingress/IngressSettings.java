@@ -34,7 +34,9 @@ public final class IngressSettings implements SettingsForm {
         @AttributeDefinition(
                 name = "Domain",
                 max = "100",
-                description = "The site issues certificates for the names in this domain. Each domain has its own CA.")
+                description =
+                        "The site issues certificates only for the names in this domain. After a change, users must trust"
+                                + " a new CA, and the applications need new names.")
         String domain() default "site.internal";
 
         @AttributeDefinition(

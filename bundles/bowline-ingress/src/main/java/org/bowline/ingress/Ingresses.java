@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
@@ -55,7 +56,11 @@ public final class Ingresses implements Routes {
         String fingerprint =
                 SiteAuthority.of(network, routing.settings().domain()).fingerprint();
         return IngressStatus.of(
-                routing, fingerprint, network.ingressImage().isPresent(), controller.problems(routing.state()));
+                routing,
+                fingerprint,
+                network.ingressImage().isPresent(),
+                Stream.concat(controller.problems(routing.state()).stream(), routing.checkDefaultHost().stream())
+                        .toList());
     }
 
     /** Returns the certificate of the site's CA in PEM format. */

@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
@@ -37,6 +41,9 @@ final class OwnCertificates {
 
     private static final int MAX_SIZE = 64 << 10; // characters
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5); // the issuer's clock may be ahead
+    private static final int MIN_RSA_BITS = 2048;
+    private static final List<ASN1Encodable> CURVES =
+            List.of(SECObjectIdentifiers.secp256r1, SECObjectIdentifiers.secp384r1);
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?[a-z0-9.-]{1,253}");
 
     private OwnCertificates() {}
@@ -53,6 +60,9 @@ final class OwnCertificates {
         require(keys.size() == 1, "The input must have one unencrypted private key, but has " + keys.size());
         X509CertificateHolder server = chain.get(0);
         require(matches(server, keys.get(0)), "The private key does not belong to the first certificate");
+        require(
+                isWidelySupported(server.getSubjectPublicKeyInfo()),
+                "Traefik and browsers need RSA with at least 2048 bits, or ECDSA with the curve P-256 or P-384");
         List<String> hosts = hostsOf(server);
         require(!hosts.isEmpty(), "The certificate has no DNS name among its subject alternative names");
         require(String.join(",", hosts).length() <= Certificate.MAX_HOSTS, "The certificate has too many names");
@@ -110,6 +120,14 @@ final class OwnCertificates {
             throw new RefusedException(INVALID, "The key or the certificate is damaged", e);
         }
         throw new RefusedException(INVALID, "Browsers need an RSA or ECDSA key");
+    }
+
+    private static boolean isWidelySupported(SubjectPublicKeyInfo key) throws IOException {
+        if (PublicKeyFactory.createKey(key) instanceof RSAKeyParameters rsa) {
+            return key.getAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption)
+                    && rsa.getModulus().bitLength() >= MIN_RSA_BITS;
+        }
+        return CURVES.contains(key.getAlgorithm().getParameters());
     }
 
     private static List<String> hostsOf(X509CertificateHolder certificate) {

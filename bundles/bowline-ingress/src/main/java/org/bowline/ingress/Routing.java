@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bowline.api.Reason;
 import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ClusterState;
 
@@ -72,13 +73,24 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
     Optional<String> defaultHost() {
         boolean taken = ingresses().stream()
                 .map(Ingress::getSpec)
-                .anyMatch(spec -> spec.getDefaultBackend() != null
-                        || spec.getRules().stream().anyMatch(rule -> rule.getHost() == null));
+                .anyMatch(spec ->
+                        spec.getRules().isEmpty() || spec.getRules().stream().anyMatch(rule -> rule.getHost() == null));
         return hosts().keySet().stream()
                 .filter(host -> !taken
                         && (settings.defaultHost().isEmpty()
                                 || settings.defaultHost().equals(host)))
                 .findFirst();
+    }
+
+    /** Returns the problem if the setting names a host that no Ingress has, so that nothing opens at the address. */
+    Optional<Reason> checkDefaultHost() {
+        String chosen = settings.defaultHost();
+        if (chosen.isEmpty() || hosts().isEmpty() || hosts().containsKey(chosen)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Reason(
+                "No application opens at the address, because no Ingress has the name " + chosen,
+                "Change or clear defaultHost in the Ingress settings."));
     }
 
     /** Returns the Ingresses that this module should have created, with the copies of applications last. */

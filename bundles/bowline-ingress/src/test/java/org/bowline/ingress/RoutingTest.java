@@ -3,7 +3,6 @@ package org.bowline.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
-import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
@@ -54,7 +53,9 @@ class RoutingTest {
 
         assertThat(routing("").defaultHost()).contains("wiki.site.internal");
         assertThat(routing("blog.site.internal").defaultHost()).contains("blog.site.internal");
+        assertThat(routing("blog.site.internal").checkDefaultHost()).isEmpty();
         assertThat(routing("gone.site.internal").defaultHost()).isEmpty();
+        assertThat(routing("gone.site.internal").checkDefaultHost()).isPresent();
     }
 
     @Test
@@ -63,13 +64,6 @@ class RoutingTest {
         add("any", "null", "/");
 
         assertThat(routing("wiki.site.internal").generated()).isEmpty();
-    }
-
-    @Test
-    void aDefaultBackendIsNotHidden() {
-        add("shop", "shop.site.internal", "/api").getSpec().setDefaultBackend(new IngressBackend());
-
-        assertThat(routing("").generated()).isEmpty();
     }
 
     @Test

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
@@ -13,10 +16,17 @@ import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bowline.api.RefusedException;
+import org.bowline.base.release.Pem;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SiteAuthorityTest {
     private static final Instant NOW = Instant.now();
@@ -91,6 +101,25 @@ class SiteAuthorityTest {
         assertRefused(own.chain().replace('M', '!') + own.key(), NOW, "PEM");
         assertRefused(own.chain() + own.key(), NOW.plus(Duration.ofDays(400)), "expired");
         assertRefused(own.chain() + own.key(), parsed.notBefore().minus(Duration.ofHours(1)), "not valid before");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RSA, 1024, RSA", "EC, 521, ECDSA"})
+    void aKeyThatBrowsersRejectIsRefused(String algorithm, int bits, String signature) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
+        KeyPair pair = generator.generateKeyPair();
+        X500Name name = new X500Name("CN=shop");
+        byte[] certificate = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(60)), name, pair.getPublic())
+                .build(new JcaContentSignerBuilder("SHA256with" + signature).build(pair.getPrivate()))
+                .getEncoded();
+
+        assertRefused(
+                Pem.text("CERTIFICATE", certificate)
+                        + Pem.text("PRIVATE KEY", pair.getPrivate().getEncoded()),
+                NOW,
+                "2048 bits");
     }
 
     private static void assertRefused(String pem, Instant now, String cause) {
