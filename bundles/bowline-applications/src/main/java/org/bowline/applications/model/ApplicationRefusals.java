@@ -56,8 +56,8 @@ public final class ApplicationRefusals {
     public static final RefusalType UNSUPPORTED = RefusalType.of(
             "application-unsupported",
             409,
-            "The cluster lacks something that the chart needs",
-            "Change the values so that the chart does not need it, or first install what provides it.");
+            "The cluster cannot provide something that the chart needs",
+            "Change the values so that the chart does not need it, or first make it available.");
     public static final RefusalType VALUES_INVALID = RefusalType.of(
             "application-values-invalid", 400, "The values are not valid", "Correct the values and try again.");
     public static final RefusalType IMAGES_MISSING = RefusalType.of(

@@ -104,11 +104,12 @@ final class NetworkCheck {
 
     private void checkOutcome(Resource service, NetworkOffer.Outcome outcome) {
         outcome.conflict()
-                .ifPresent(why -> report(
-                        service,
-                        Requirement.Type.LOAD_BALANCER_PORT,
-                        "would get no address. " + why
-                                + ". Choose another port, or add an address to the cluster's address pool"));
+                .ifPresent(
+                        why -> report(
+                                service,
+                                Requirement.Type.LOAD_BALANCER_PORT,
+                                "would get no address. " + why
+                                        + ". Change the Service's port or address, or add an address to the cluster's address pool"));
         outcome.movesTo()
                 .ifPresent(address -> plan.warn("The Service %s moves to %s, so its clients must use that address"
                         .formatted(service.name(), address)));

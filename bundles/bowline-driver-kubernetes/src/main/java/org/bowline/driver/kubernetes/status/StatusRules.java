@@ -290,8 +290,8 @@ public final class StatusRules {
 
     private static Reason noHolder(String virtualIp) {
         return new Reason(
-                "No reachable node holds the virtual IP " + virtualIp,
-                "If the hosts have moved to another subnet, or another machine uses the address, change the virtual IP in the cluster's settings.");
+                "No running agent reports that its node holds the virtual IP " + virtualIp,
+                "Start any stopped agent; its node may still serve the address. If the hosts have moved to another subnet, or another machine uses the address, change the virtual IP in the cluster's settings.");
     }
 
     private List<Reason> detachedClaims() {
