@@ -78,6 +78,16 @@ await_ruleset() {
 
 argument() { printf '%s\n' "${CNI_ARGS:-}" | tr ';' '\n' | sed -n "s/^$1=//p"; }
 
+# The flows of an earlier pod would reach the new one, as replies or through the earlier pod's hostPort. The program is
+# optional, and its exit code is 1 if there was no flow.
+delete_flows() {
+    if command -v conntrack >/dev/null; then
+        for end in orig-src reply-src; do
+            conntrack --delete --$end "$1" >&2 || [ $? = 1 ]
+        done
+    fi
+}
+
 add() {
     # The runtime writes the keys in alphabetical order.
     result=$(sed -n 's/.*"prevResult":\(.*\),"type":"[^"]*"}$/\1/p')
@@ -89,6 +99,7 @@ add() {
     if [ -d /proc/sys/net/ipv6 ]; then
         nsenter --net="$CNI_NETNS" sh -c 'echo 1 >"$0"' "/proc/sys/net/ipv6/conf/$CNI_IFNAME/disable_ipv6"
     fi
+    delete_flows "$address"
     await_ruleset "$uid"
     lock
     echo "$CNI_CONTAINERID $uid $namespace $address" >"$state/addresses/$address"

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -45,19 +47,25 @@ class NetworkIT extends NetworkScenario {
         createCluster();
         database = start("default", "database", edge(1));
         web = start("default", "web", edge(2));
+        plant = addMachine("plant", "eth1", PLANT_HOST, PLANT_MACHINE);
+        stranger.run("ip route add default via " + address(1));
+    }
+
+    /** Connects a machine to a new interface of the first host, which becomes its default gateway. */
+    private NetworkNamespace addMachine(String name, String device, String gateway, String address) throws IOException {
         site.on(edge(1), """
                 setsid unshare --net sh -c 'trap exit TERM; sleep 86400 & wait' %s </dev/null >/dev/null 2>&1 &
                 """.formatted(
-                        NetworkNamespace.idleCommand(site.lab(), "plant").get(3)));
-        plant = NetworkNamespace.ofPod(site.lab(), "plant");
+                        NetworkNamespace.idleCommand(site.lab(), name).get(3)));
+        NetworkNamespace machine = NetworkNamespace.ofPod(site.lab(), name);
         site.on(edge(1), """
-                set -e; plant=$(pgrep --oldest --full '^sh -c trap.*/plant$')
-                ip link add eth1 type veth peer name eth0 netns $plant
-                ip address add %1$s/24 dev eth1; ip link set eth1 up
-                nsenter -t $plant -n sh -ec 'ip address add %2$s/24 dev eth0; ip link set eth0 up; ip route add default via %1$s'
-                """.formatted(PLANT_HOST, PLANT_MACHINE));
-        servers.listen(plant, PORTS);
-        stranger.run("ip route add default via " + address(1));
+                set -e; machine=$(pgrep --oldest --full '^sh -c trap.*/%1$s$')
+                ip link add %2$s type veth peer name eth0 netns $machine
+                ip address add %3$s/24 dev %2$s; ip link set %2$s up
+                nsenter -t $machine -n sh -ec 'ip address add %4$s/24 dev eth0; ip link set eth0 up; ip route add default via %3$s'
+                """.formatted(name, device, gateway, address));
+        servers.listen(machine, PORTS);
+        return machine;
     }
 
     private String address(int host) {
@@ -161,6 +169,10 @@ class NetworkIT extends NetworkScenario {
         publish("web", "web", 8080, Map.of("externalTrafficPolicy", "Local"));
 
         eventually(() -> assertThat(connect(lan, site.virtualIp(), 8080)).contains(stranger.address()));
+        publish("on-holder", "database", 8081, Map.of("externalTrafficPolicy", "Local")); // the worker has no pod
+        awaitOpen(lan, site.virtualIp(), 8081);
+        assertThat(rest().post("/kubernetes/check", Map.of()).path("problems")).isEmpty();
+        kubectl("delete service on-holder");
         awaitHealthy(2);
     }
 
@@ -257,15 +269,9 @@ class NetworkIT extends NetworkScenario {
         site.killAgent(edge(1));
         site.stopAgent(edge(2));
 
-        kubectl("delete pod client");
-        int last = Integer.parseInt(client.address().replaceFirst(".*\\.", ""));
-        Files.writeString(
-                edge(2).base().resolve("data/kubernetes/node/ipam/bowline/last_reserved_ip.0"),
-                client.address().replaceFirst("\\d+$", String.valueOf(last - 1)));
-        TestPod heir = start("open", "heir", edge(2));
+        TestPod heir = replace(client, "open", "heir");
         TestPod closed = start("closed", "late", edge(1));
 
-        assertThat(heir.address()).isEqualTo(client.address());
         awaitOpen(heir.network(), web.address(), 80);
         awaitOpen(web.network(), heir.address(), 80);
         assertThat(connect(heir.network(), database.address(), 80)).isEmpty();
@@ -276,8 +282,59 @@ class NetworkIT extends NetworkScenario {
         awaitHealthy(2);
     }
 
+    /** Deletes a pod of the second host, and starts another one there that gets its address. */
+    private TestPod replace(TestPod pod, String namespace, String name) throws IOException {
+        kubectl("delete pod --namespace=" + pod.namespace() + " " + pod.name());
+        int last = Integer.parseInt(pod.address().replaceFirst(".*\\.", ""));
+        Files.writeString(
+                edge(2).base().resolve("data/kubernetes/node/ipam/bowline/last_reserved_ip.0"),
+                pod.address().replaceFirst("\\d+$", String.valueOf(last - 1)));
+        TestPod successor = start(namespace, name, edge(2));
+        assertThat(successor.address()).isEqualTo(pod.address());
+        return successor;
+    }
+
     @Test
     @Order(10)
+    void aReusedAddressInheritsNoUdpFlow() throws IOException {
+        TestPod sender = start("default", "sender", edge(2));
+        try (DatagramSocket camera = lan.call(() -> new DatagramSocket(90))) {
+            DatagramPacket frame = new DatagramPacket(new byte[1], 1);
+            try (DatagramSocket viewer = sender.network().call(() -> new DatagramSocket(90))) {
+                viewer.send(new DatagramPacket(new byte[1], 1, new InetSocketAddress(stranger.address(), 90)));
+                camera.setSoTimeout((int) Site.TIMEOUT.toMillis());
+                camera.receive(frame); // which is now addressed to the viewer
+                camera.send(frame);
+            }
+            TestPod successor = replace(sender, "default", "successor");
+            awaitOpen(successor.network(), stranger.address(), 80); // the node learns the pod's new MAC address
+
+            try (DatagramSocket listener = successor.network().call(() -> new DatagramSocket(90))) {
+                camera.send(frame);
+                listener.setSoTimeout((int) SILENCE.toMillis());
+                assertThatThrownBy(() -> listener.receive(frame)).isInstanceOf(SocketTimeoutException.class);
+            }
+        }
+    }
+
+    @Test
+    @Order(11)
+    void theGuestsOnAnOperatorsBridgeStayIsolated() throws IOException {
+        NetworkNamespace guest = addMachine("guest", "port", "203.0.113.1", "203.0.113.2");
+        site.on(edge(1), """
+                set -e; ip link add isolated up type bridge
+                ip address flush dev port; ip link set port master isolated; ip address add 203.0.113.1/24 dev isolated
+                """);
+        eventually(() -> assertThat(site.on(edge(1), "nft list chain ip bowline close-forwarding"))
+                .contains("isolated"));
+
+        awaitOpen(guest, "203.0.113.1", 5080);
+        assertThat(connect(guest, stranger.address(), 80)).isEmpty();
+        assertThat(connect(lan, "203.0.113.2", 80)).isEmpty();
+    }
+
+    @Test
+    @Order(12)
     void aHostThatRoutedBeforeItsBootStillRoutes() throws IOException {
         site.powerOff(edge(2));
         site.host(edge(2)).powerOn();
@@ -295,7 +352,7 @@ class NetworkIT extends NetworkScenario {
     }
 
     @Test
-    @Order(11)
+    @Order(13)
     void withoutTheModuleTheStatusSaysThatPoliciesAreNotEnforced() throws IOException {
         shell(edge(1), "bundle:stop org.bowline.network.policy");
         eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
@@ -309,7 +366,7 @@ class NetworkIT extends NetworkScenario {
     }
 
     @Test
-    @Order(12)
+    @Order(14)
     void deletingTheClusterRestoresTheHosts() throws IOException {
         shell(edge(1), "cluster:delete -y --wait 300");
 
