@@ -328,7 +328,8 @@ class NetworkIT extends NetworkScenario {
         eventually(() -> assertThat(site.on(edge(1), "nft list chain ip bowline close-forwarding"))
                 .contains("isolated"));
 
-        awaitOpen(guest, "203.0.113.1", 5080);
+        eventually(() -> assertThat(scan(guest, "203.0.113.1", IntStream.of(5080), SILENCE))
+                .isNotEmpty());
         assertThat(connect(guest, stranger.address(), 80)).isEmpty();
         assertThat(connect(lan, "203.0.113.2", 80)).isEmpty();
     }
