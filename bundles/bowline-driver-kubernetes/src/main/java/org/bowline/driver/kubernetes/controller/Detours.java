@@ -59,12 +59,13 @@ public final class Detours {
             String address = LoadBalancers.addressesOf(service).get(0);
             List<String> candidates = LoadBalancers.nodesWithPods(service, state, lost);
             boolean servedHere = candidates.contains(spec.self().name());
-            // A pod that is stopping keeps its connections, unless new ones must go to a third node.
-            List<String> stopping =
-                    servedHere || candidates.isEmpty() ? nodesWithStoppingPods(service, state, lost) : List.of();
+            // A pod that is stopping keeps its connections, unless another node must take the new ones.
+            List<String> stopping = nodesWithStoppingPods(service, state, lost);
+            boolean mayStay = servedHere
+                    || (candidates.isEmpty() && !stopping.contains(spec.self().name()));
             Optional<Peer> target = Stream.concat(
                             chosenNodes(spec, service, current)
-                                    .filter(node -> candidates.contains(node) || stopping.contains(node)),
+                                    .filter(node -> candidates.contains(node) || (mayStay && stopping.contains(node))),
                             servedHere ? Stream.empty() : candidates.stream())
                     .flatMap(node -> spec.nodeNamed(node).stream())
                     .filter(node -> lan.isHostAddress(node.address()))

@@ -98,12 +98,17 @@ public final class KubernetesDrainer implements NodeDrainer {
         List<Pod> leaving = ApiCalls.list(
                 api.pods().inAnyNamespace().withField("spec.nodeName", name.get()),
                 pod -> DrainRules.holdsDrain(pod, Instant.now(), elapsed));
-        if (!leaving.isEmpty() && !ApiCalls.get(() -> controllersHaveSeenCordon(api, name.get()))) {
+        Optional<Instant> tainted = ApiCalls.get(() -> whenControllersSawCordon(api, name.get()));
+        if (!leaving.isEmpty() && tainted.isEmpty()) {
             return Optional.of("a working kube-controller-manager");
         }
+        boolean patient = elapsed.compareTo(PATIENCE) < 0
+                || tainted.filter(time ->
+                                Duration.between(time, Instant.now()).abs().compareTo(PATIENCE) < 0)
+                        .isPresent();
         Optional<String> waitsFor =
                 leaving.stream().findFirst().map(pod -> "the pod " + KubernetesObjects.fullName(pod) + " to leave");
-        for (Pod pod : rules.nextEvictions(leaving, elapsed.compareTo(PATIENCE) < 0)) {
+        for (Pod pod : rules.nextEvictions(leaving, patient)) {
             if (!ApiCalls.get(() -> api.pods().resource(pod).evict())) {
                 waitsFor = Optional.of("the PodDisruptionBudget of the pod " + KubernetesObjects.fullName(pod));
             }
@@ -115,10 +120,12 @@ public final class KubernetesDrainer implements NodeDrainer {
      * After a restart of the leading controller manager, all instances are healthy, but none acts for about 20 s. An
      * evicted pod would stop while its Service still leads to it. The taint of a cordoned node shows that one acts.
      */
-    private static boolean controllersHaveSeenCordon(KubernetesClient api, String name) {
+    private static Optional<Instant> whenControllersSawCordon(KubernetesClient api, String name) {
         return Stream.ofNullable(api.nodes().withName(name).get())
                 .flatMap(node -> node.getSpec().getTaints().stream())
-                .anyMatch(taint -> taint.getKey().equals("node.kubernetes.io/unschedulable"));
+                .filter(taint -> taint.getKey().equals("node.kubernetes.io/unschedulable"))
+                .map(taint -> taint.getTimeAdded() == null ? Instant.EPOCH : Instant.parse(taint.getTimeAdded()))
+                .findFirst();
     }
 
     private static void beginMaintenance(KubernetesClient api, String name, boolean cordon) {

@@ -139,6 +139,7 @@ final class DisplacedPods {
     private static Optional<String> rejection(Pod earlier, List<Pod> now) {
         return now.stream()
                 .filter(pod -> pod.metadata().uid().equals(earlier.metadata().uid()))
+                .filter(pod -> !"DeadlineExceeded".equals(pod.status().reason()))
                 .filter(pod -> isRejected(pod.status()) || hasEndedUnexpectedly(pod))
                 .map(Pod::status)
                 .map(status -> "The kubelet has stopped the pod " + earlier.name() + ": "
@@ -156,8 +157,6 @@ final class DisplacedPods {
     }
 
     private static boolean isRejected(Status status) {
-        return status.phase().equals("Failed")
-                && status.reason() != null
-                && !"DeadlineExceeded".equals(status.reason());
+        return status.phase().equals("Failed") && status.reason() != null;
     }
 }

@@ -77,6 +77,15 @@ class DetoursTest {
     }
 
     @Test
+    void theHoldersStoppingPodIsNotReplacedByOneThatStoppedEarlier() throws IOException {
+        targets(WORKER);
+
+        stopping = List.of(FIRST, WORKER);
+
+        assertThat(targets(FIRST, WORKER)).isEmpty();
+    }
+
+    @Test
     void aLostNodeIsReplacedAtOnce() throws IOException {
         assertThat(targets(SECOND, WORKER)).containsExactly(SECOND.address());
 

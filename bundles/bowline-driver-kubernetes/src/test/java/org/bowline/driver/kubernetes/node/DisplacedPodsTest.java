@@ -73,6 +73,8 @@ class DisplacedPodsTest {
     void reportsARejectedPodOfAnOperator() throws IOException {
         begin(pod("db-1", "Cluster", RUNNING));
 
+        assertThat(find(pod("db-1", "Cluster", new Status("Failed", "DeadlineExceeded", null))))
+                .isEmpty();
         assertThat(find(pod("db-1", "Cluster", new Status("Succeeded", null, null))))
                 .isPresent();
     }
