@@ -71,10 +71,7 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
 
     /** Returns the name that is also served at the address, unless an Ingress itself accepts any name. */
     Optional<String> defaultHost() {
-        boolean taken = ingresses().stream()
-                .map(Ingress::getSpec)
-                .anyMatch(spec ->
-                        spec.getRules().isEmpty() || spec.getRules().stream().anyMatch(rule -> rule.getHost() == null));
+        boolean taken = acceptsAnyName();
         return hosts().keySet().stream()
                 .filter(host -> !taken
                         && (settings.defaultHost().isEmpty()
@@ -82,10 +79,17 @@ record Routing(ClusterState state, IngressSettings.Values settings) {
                 .findFirst();
     }
 
+    private boolean acceptsAnyName() {
+        return ingresses().stream()
+                .map(Ingress::getSpec)
+                .anyMatch(spec ->
+                        spec.getRules().isEmpty() || spec.getRules().stream().anyMatch(rule -> rule.getHost() == null));
+    }
+
     /** Returns the problem if the setting names a host that no Ingress has, so that nothing opens at the address. */
     Optional<Reason> checkDefaultHost() {
         String chosen = settings.defaultHost();
-        if (chosen.isEmpty() || hosts().isEmpty() || hosts().containsKey(chosen)) {
+        if (chosen.isEmpty() || hosts().isEmpty() || hosts().containsKey(chosen) || acceptsAnyName()) {
             return Optional.empty();
         }
         return Optional.of(new Reason(

@@ -64,6 +64,7 @@ class RoutingTest {
         add("any", "null", "/");
 
         assertThat(routing("wiki.site.internal").generated()).isEmpty();
+        assertThat(routing("gone.site.internal").checkDefaultHost()).isEmpty();
     }
 
     @Test
