@@ -188,8 +188,17 @@ public final class TestApiServer implements BeforeAllCallback, AfterEachCallback
 
     /** Suspends etcd until the result is closed. To the API server, this looks like a lost quorum. */
     public Closeable suspendEtcd() throws IOException {
-        processes().signal("etcd", "STOP");
-        return () -> processes().signal("etcd", "CONT");
+        return suspend("etcd");
+    }
+
+    /** Suspends the controllers until the result is closed, as if no controller manager were leading. */
+    public Closeable suspendControllers() throws IOException {
+        return suspend("kube-controller-manager");
+    }
+
+    private Closeable suspend(String program) throws IOException {
+        processes().signal(program, "STOP");
+        return () -> processes().signal(program, "CONT");
     }
 
     private synchronized ControlPlaneProcesses processes() {

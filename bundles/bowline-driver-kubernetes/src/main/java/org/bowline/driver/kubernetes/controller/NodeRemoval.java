@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.driver.kubernetes.client.EndpointProbe;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
@@ -90,6 +91,9 @@ public final class NodeRemoval {
                 ApiCalls.get(() -> api.nodes().withName(leaving.name()).get() != null);
         if (!registered) {
             return;
+        }
+        if (!EndpointProbe.passes(api)) {
+            throw new IOException("Waiting for " + EndpointProbe.WAITS_FOR);
         }
         try {
             kubectl.drain(leaving.name());

@@ -6,10 +6,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -18,6 +18,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
+import org.bowline.driver.kubernetes.client.EndpointProbe;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -43,10 +44,19 @@ public final class KubernetesDrainer implements NodeDrainer {
             "Add a replica or relax the budget. To reboot without draining, run host:reboot on that host.");
 
     private final KubernetesAccess kubernetes;
+    private final InstantSource clock;
+
+    /** No replica can start without a controller manager, so the patience begins again after a failed probe. */
+    private volatile Instant lastFailedProbe = Instant.EPOCH;
 
     @Activate
     public KubernetesDrainer(@Reference KubernetesAccess kubernetes) {
+        this(kubernetes, InstantSource.system());
+    }
+
+    KubernetesDrainer(KubernetesAccess kubernetes, InstantSource clock) {
         this.kubernetes = kubernetes;
+        this.clock = clock;
     }
 
     /** Returns whether a node has been drained, and not uncordoned yet. */
@@ -95,37 +105,25 @@ public final class KubernetesDrainer implements NodeDrainer {
         if (!moves) {
             return Optional.empty();
         }
+        Instant now = clock.instant();
         List<Pod> leaving = ApiCalls.list(
                 api.pods().inAnyNamespace().withField("spec.nodeName", name.get()),
-                pod -> DrainRules.holdsDrain(pod, Instant.now(), elapsed));
-        Optional<Instant> tainted = ApiCalls.get(() -> whenControllersSawCordon(api, name.get()));
-        if (!leaving.isEmpty() && tainted.isEmpty()) {
-            return Optional.of("a working kube-controller-manager");
-        }
+                pod -> DrainRules.holdsDrain(pod, now, elapsed));
         boolean patient = elapsed.compareTo(PATIENCE) < 0
-                || tainted.filter(time ->
-                                Duration.between(time, Instant.now()).abs().compareTo(PATIENCE) < 0)
-                        .isPresent();
+                || Duration.between(lastFailedProbe, now).abs().compareTo(PATIENCE) < 0;
+        List<Pod> evictions = rules.nextEvictions(leaving, patient);
+        if (!evictions.isEmpty() && !EndpointProbe.passes(api)) {
+            lastFailedProbe = now;
+            return Optional.of(EndpointProbe.WAITS_FOR);
+        }
         Optional<String> waitsFor =
                 leaving.stream().findFirst().map(pod -> "the pod " + KubernetesObjects.fullName(pod) + " to leave");
-        for (Pod pod : rules.nextEvictions(leaving, patient)) {
+        for (Pod pod : evictions) {
             if (!ApiCalls.get(() -> api.pods().resource(pod).evict())) {
                 waitsFor = Optional.of("the PodDisruptionBudget of the pod " + KubernetesObjects.fullName(pod));
             }
         }
         return waitsFor;
-    }
-
-    /**
-     * After a restart of the leading controller manager, all instances are healthy, but none acts for about 20 s. An
-     * evicted pod would stop while its Service still leads to it. The taint of a cordoned node shows that one acts.
-     */
-    private static Optional<Instant> whenControllersSawCordon(KubernetesClient api, String name) {
-        return Stream.ofNullable(api.nodes().withName(name).get())
-                .flatMap(node -> node.getSpec().getTaints().stream())
-                .filter(taint -> taint.getKey().equals("node.kubernetes.io/unschedulable"))
-                .map(taint -> taint.getTimeAdded() == null ? Instant.EPOCH : Instant.parse(taint.getTimeAdded()))
-                .findFirst();
     }
 
     private static void beginMaintenance(KubernetesClient api, String name, boolean cordon) {

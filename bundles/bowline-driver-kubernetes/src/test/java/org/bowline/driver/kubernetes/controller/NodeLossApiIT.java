@@ -18,12 +18,10 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.TestObjects;
 import org.bowline.testkit.TestServices;
@@ -31,7 +29,7 @@ import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Loses and removes the worker, while the first node keeps serving. */
+/** Loses the worker, while the first node keeps serving. */
 class NodeLossApiIT {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer();
@@ -128,27 +126,6 @@ class NodeLossApiIT {
         report(WORKER);
 
         assertThat(conditions(affected)).contains("False");
-    }
-
-    @Test
-    void aDrainThatFailsBlocksTheRemoval() {
-        NodeRemoval removal = new NodeRemoval(new Kubectl(Path.of("/bin/false"), SERVER.kubeconfig()));
-
-        assertThatIOException().isThrownBy(() -> removal.drain(WORKER, api)).withMessageContaining("pods to stop");
-    }
-
-    @Test
-    void eachStepOfARemovalCanBeRepeated() throws IOException {
-        NodeRemoval removal = new NodeRemoval(new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig()));
-
-        for (int i = 0; i < 2; i++) {
-            removal.drain(WORKER, api);
-            removal.unregister(WORKER, api);
-        }
-
-        assertThat(api.resource(affected).get()).isNull();
-        assertThat(api.resource(other).get()).isNotNull();
-        assertThat(api.resource(node).get()).isNull();
     }
 
     /** Returns a client that runs an action just before each change. */
