@@ -1,6 +1,8 @@
 package org.bowline.itests.kubernetes;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -10,11 +12,20 @@ import org.bowline.itests.ExternalProgram;
 record GuestbookDatabase(KubernetesSite site) {
     static final String CLAIM = "guestbook/data-guestbook-database-0";
 
-    /** Installs the application, and lets the superuser connect without a password. */
+    /** Installs the application, and lets the superuser connect from the LAN without a password. */
     void install() throws IOException {
         site.upload(Inputs.application("guestbook-1.0.0.tar"));
         site.complete("/applications", Map.of("source", "guestbook"));
         site.kubectl("expose", "-n", "guestbook", "service/guestbook-database", "--name=sql", "--type=LoadBalancer");
+        Path policy = Files.writeString(site.lab().directory().resolve("sql.yaml"), """
+                apiVersion: networking.k8s.io/v1
+                kind: NetworkPolicy
+                metadata: {name: sql, namespace: guestbook}
+                spec:
+                  podSelector: {matchLabels: {app.kubernetes.io/component: database}}
+                  ingress: [{ports: [{port: 5432}]}]
+                """);
+        site.kubectl("apply", "-f", policy.toString());
         site.kubectl(
                 "exec",
                 "-n",
