@@ -142,6 +142,25 @@ class MaintenanceLongIT extends KubernetesScenario {
 
     @Test
     @Order(5)
+    void aRemovalLosesNoRequestWhileNoControllerManagerLeads() throws Exception {
+        kubectl("scale deployment/hello --replicas=0");
+        kubectl("wait --for=delete pod --selector=app=hello --timeout=2m");
+        kubectl("scale deployment/hello --replicas=" + NODES);
+        eventually(() -> assertThat(nodesServingHello()).hasSize(NODES).contains("edge-4"));
+        awaitServing(site.virtualIp());
+        String worker = "/cluster/nodes/" + id(edge(4));
+
+        withoutFailedRequests(() -> {
+            for (Agent node : controlPlane()) {
+                site.on(node, "pkill -KILL -x kube-controller"); // the kernel shortens the name
+            }
+            rest().delete(worker);
+            awaitHealthy(NODES - 1);
+        });
+    }
+
+    @Test
+    @Order(6)
     void anOpenConnectionSurvivesTheHandoverOfTheVirtualIp() throws IOException {
         Agent holder = virtualIpHolder();
         kubectl("drain --ignore-daemonsets --force " + holder.name());

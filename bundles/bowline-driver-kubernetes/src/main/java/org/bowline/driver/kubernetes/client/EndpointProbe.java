@@ -8,12 +8,15 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks that Kubernetes would remove an evicted pod from its Services. Otherwise the pod stops while it still receives
@@ -27,23 +30,52 @@ public final class EndpointProbe {
     /** What an operation waits for after a failed probe, for users. */
     public static final String WAITS_FOR = "a working kube-controller-manager";
 
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointProbe.class);
     private static final String NAMESPACE = "kube-system";
     private static final String LABEL = "bowline.io/probe";
     private static final Duration TIMEOUT = Duration.ofSeconds(3); // the controller usually needs milliseconds
 
-    private EndpointProbe() {}
+    /** The statuses of an admission policy or a webhook that denies a change or is down, and of a missing Service. */
+    private static final Set<Integer> REJECTIONS = Set.of(400, 403, 404, 422, 500);
+
+    private volatile String lastRejection = "";
 
     /**
-     * Returns whether the controller responds. Blocks for up to 3 s, and on the API server. Thread-safe, but one of two
-     * concurrent probes may return false.
+     * Returns false if the controller does not respond. A probe that the API server rejects passes, because a broken
+     * webhook must not prevent the removal of a node.
+     *
+     * <p>Blocks for up to 3 s, and on the API server. Thread-safe, but one of two concurrent probes may return false.
      */
-    public static boolean passes(KubernetesClient api) throws IOException {
+    public boolean passes(KubernetesClient api) throws IOException {
         String value = UUID.randomUUID().toString();
+        return !label(api, value) || isCopied(api, value);
+    }
+
+    /** Returns whether the API server has accepted the label. */
+    private boolean label(KubernetesClient api, String value) throws IOException {
         String patch = "{\"metadata\":{\"labels\":{\"%s\":\"%s\"}}}".formatted(LABEL, value);
-        ApiCalls.run(() -> api.services()
-                .inNamespace(NAMESPACE)
-                .withName("kube-dns")
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        try {
+            ApiCalls.run(() -> api.services()
+                    .inNamespace(NAMESPACE)
+                    .withName("kube-dns")
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+            return true;
+        } catch (IOException e) {
+            if (!REJECTIONS.contains(ApiCalls.status(e))) {
+                throw e;
+            }
+            String rejection = String.valueOf(e.getMessage());
+            if (!rejection.equals(lastRejection)) {
+                lastRejection = rejection;
+                LOG.warn(
+                        "Draining without a check of kube-controller-manager, because the Service kube-dns cannot be labelled: {}",
+                        rejection);
+            }
+            return false;
+        }
+    }
+
+    private static boolean isCopied(KubernetesClient api, String value) throws IOException {
         CompletableFuture<List<EndpointSlice>> copied = ApiCalls.get(() -> api.discovery()
                 .v1()
                 .endpointSlices()

@@ -92,7 +92,7 @@ public final class NodeRemoval {
         if (!registered) {
             return;
         }
-        if (!EndpointProbe.passes(api)) {
+        if (!new EndpointProbe().passes(api)) {
             throw new IOException("Waiting for " + EndpointProbe.WAITS_FOR);
         }
         try {

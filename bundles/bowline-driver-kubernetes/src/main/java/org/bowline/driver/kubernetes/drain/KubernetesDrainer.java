@@ -45,6 +45,7 @@ public final class KubernetesDrainer implements NodeDrainer {
 
     private final KubernetesAccess kubernetes;
     private final InstantSource clock;
+    private final EndpointProbe probe = new EndpointProbe();
 
     /** No replica can start without a controller manager, so the patience begins again after a failed probe. */
     private volatile Instant lastFailedProbe = Instant.EPOCH;
@@ -109,16 +110,15 @@ public final class KubernetesDrainer implements NodeDrainer {
         List<Pod> leaving = ApiCalls.list(
                 api.pods().inAnyNamespace().withField("spec.nodeName", name.get()),
                 pod -> DrainRules.holdsDrain(pod, now, elapsed));
-        boolean patient = elapsed.compareTo(PATIENCE) < 0
-                || Duration.between(lastFailedProbe, now).abs().compareTo(PATIENCE) < 0;
-        List<Pod> evictions = rules.nextEvictions(leaving, patient);
-        if (!evictions.isEmpty() && !EndpointProbe.passes(api)) {
+        if (!leaving.stream().allMatch(Pod::isMarkedForDeletion) && !probe.passes(api)) {
             lastFailedProbe = now;
             return Optional.of(EndpointProbe.WAITS_FOR);
         }
+        boolean patient = elapsed.compareTo(PATIENCE) < 0
+                || Duration.between(lastFailedProbe, now).abs().compareTo(PATIENCE) < 0;
         Optional<String> waitsFor =
                 leaving.stream().findFirst().map(pod -> "the pod " + KubernetesObjects.fullName(pod) + " to leave");
-        for (Pod pod : evictions) {
+        for (Pod pod : rules.nextEvictions(leaving, patient)) {
             if (!ApiCalls.get(() -> api.pods().resource(pod).evict())) {
                 waitsFor = Optional.of("the PodDisruptionBudget of the pod " + KubernetesObjects.fullName(pod));
             }

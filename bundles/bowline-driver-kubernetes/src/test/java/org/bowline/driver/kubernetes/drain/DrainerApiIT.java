@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.SECOND;
@@ -12,6 +13,8 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +63,7 @@ class DrainerApiIT {
                         .endSpec()
                         .build())
                 .create();
-        await().atMost(Duration.ofMinutes(1)).until(() -> EndpointProbe.passes(api));
+        await().atMost(Duration.ofMinutes(1)).until(() -> new EndpointProbe().passes(api));
         Stream.of(FIRST, SECOND)
                 .forEach(node -> api.resource(TestObjects.node(node, "True")).create());
         SERVER.awaitState(state -> state.nodes().all().size() == 2);
@@ -145,10 +148,41 @@ class DrainerApiIT {
         }
         assertThat(pods()).containsExactly("web-1", "web-2");
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> EndpointProbe.passes(api));
+        await().atMost(Duration.ofMinutes(1)).until(() -> new EndpointProbe().passes(api));
         drainer.drain(FIRST.host(), KubernetesDrainer.PATIENCE);
 
         assertThat(pods()).as("the wait has not used up the patience").containsExactly("web-2");
+        try (Closeable ignored = SERVER.suspendControllers()) {
+            assertThat(drainer.drain(FIRST.host(), Duration.ZERO))
+                    .as("while the last replica is held")
+                    .contains(EndpointProbe.WAITS_FOR);
+        }
+    }
+
+    @Test
+    void aWebhookThatIsDownBlocksNoRemoval() throws IOException {
+        run(TestObjects.replica("web", 1, FIRST));
+        new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig()).apply("""
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingWebhookConfiguration
+                metadata: {name: down}
+                webhooks:
+                  - name: down.example.com
+                    clientConfig: {url: "https://127.0.0.1:1"}
+                    rules: [{apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [services]}]
+                    sideEffects: None
+                    admissionReviewVersions: [v1]
+                """);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThatThrownBy(() -> api.services()
+                                .inNamespace("kube-system")
+                                .withName("kube-dns")
+                                .patch(PatchContext.of(PatchType.JSON_MERGE), "{}"))
+                        .hasMessageContaining("down.example.com"));
+
+        removal(TestApiServer.program("kubectl")).drain(FIRST, api);
+
+        assertThat(pods()).isEmpty();
     }
 
     @Test
