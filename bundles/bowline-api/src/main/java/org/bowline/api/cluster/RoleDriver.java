@@ -9,6 +9,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Kind;
+import org.bowline.api.plan.Plan;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -151,6 +152,30 @@ public interface RoleDriver {
      */
     default Map<String, String> credentials() throws IOException {
         return Map.of();
+    }
+
+    /**
+     * Returns the changes, warnings and refusals of a key rotation, or empty if this driver cannot rotate its keys.
+     * It is called on the host that builds the plan, which need not be a node, and must not change anything.
+     *
+     * <p>A driver's keys follow the cluster secret: when {@link Cluster#secretHash} differs from the one for which the
+     * keys were made, {@link #reconcile} replaces all of them. The secret may change again before that has finished.
+     *
+     * @since 4.0
+     */
+    default Optional<Plan> planKeyRotation() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns what this node's key rotation is doing or waiting for. The result is empty once the node accepts only
+     * keys that were made for the secret of the last reconciled {@link Assignment}. It is called after each
+     * {@link #reconcile}. Must not block.
+     *
+     * @since 4.0
+     */
+    default Optional<String> keyRotation() {
+        return Optional.empty();
     }
 
     /**
