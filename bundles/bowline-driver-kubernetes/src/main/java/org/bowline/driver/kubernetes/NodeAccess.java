@@ -119,6 +119,11 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
     }
 
     @Override
+    public List<byte[]> deriveSecrets(String purpose) throws IOException {
+        return List.of(deriveSecret(purpose));
+    }
+
+    @Override
     public List<String> execCommand(String containerId) {
         return List.of(
                 driver.paths().bin().resolve("runc").toString(),

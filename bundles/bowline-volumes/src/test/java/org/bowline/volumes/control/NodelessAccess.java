@@ -75,6 +75,11 @@ record NodelessAccess(NodelessSite site, NodelessHost self, BooleanSupplier aliv
     }
 
     @Override
+    public List<byte[]> deriveSecrets(String purpose) {
+        return List.of(new byte[32]);
+    }
+
+    @Override
     public List<String> execCommand(String containerId) {
         throw new UnsupportedOperationException("There are no containers");
     }

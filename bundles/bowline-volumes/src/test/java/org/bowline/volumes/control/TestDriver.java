@@ -105,6 +105,11 @@ final class TestDriver {
         }
 
         @Override
+        public List<byte[]> deriveSecrets(String purpose) {
+            return List.of(new byte[32]);
+        }
+
+        @Override
         public List<String> execCommand(String containerId) {
             throw unused();
         }

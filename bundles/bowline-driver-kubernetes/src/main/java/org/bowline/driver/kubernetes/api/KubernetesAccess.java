@@ -54,6 +54,13 @@ public interface KubernetesAccess {
     /** Returns what the network can give to an application. */
     NetworkOffer network() throws IOException;
 
+    /**
+     * Derives 32 secret bytes from each set of keys that the cluster has had or is about to use. The first secret is
+     * the current one, and a key rotation replaces it. All control-plane nodes have the same secrets, and so has a site
+     * backup. They are deleted with the cluster. Listeners are {@linkplain #watch notified} of changes.
+     */
+    List<byte[]> deriveSecrets(String purpose) throws IOException;
+
     /** Returns the start of a command line that runs a program in a container on this host. Works on any node. */
     List<String> execCommand(String containerId);
 
