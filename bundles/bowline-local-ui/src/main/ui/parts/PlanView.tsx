@@ -12,6 +12,7 @@ export function PlanView({ planned }: { planned: Planned }) {
   return (
     <div class="plan">
       <Missing plan={planned} />
+      <Consents plan={planned} />
       {planned.warnings.map((warning) => (
         <Notice kind="warn">{sentence(warning)}</Notice>
       ))}
@@ -32,6 +33,20 @@ export function PlanView({ planned }: { planned: Planned }) {
         </>
       )}
     </div>
+  );
+}
+
+function Consents({ plan }: { plan: Plan }) {
+  if (plan.consents.length === 0) return null;
+  return (
+    <Notice kind="warn">
+      <strong>By confirming, you accept these risks</strong>
+      <ul class="lines">
+        {plan.consents.map(({ what }) => (
+          <li>{sentence(what)}</li>
+        ))}
+      </ul>
+    </Notice>
   );
 }
 

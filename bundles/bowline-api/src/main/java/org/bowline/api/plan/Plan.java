@@ -19,6 +19,7 @@ import org.bowline.api.Reason;
  * @param changes the effects, in the order in which they are shown
  * @param stays descriptions of what remains unchanged
  * @param warnings risks that do not prevent the action
+ * @param consents risks that the user must accept explicitly; see {@link Approval}
  * @param missing the unmet requirements; empty if the action is allowed
  * @param phrase the text that the user must type to confirm; empty if a click or "y" is enough
  * @param fingerprint 32 hex digits that identify what will be done; see {@link Builder} and {@link Approval}
@@ -28,6 +29,7 @@ public record Plan(
         List<Change> changes,
         List<String> stays,
         List<String> warnings,
+        List<Consent> consents,
         List<Missing> missing,
         String phrase,
         String fingerprint) {
@@ -35,6 +37,7 @@ public record Plan(
         changes = List.copyOf(changes);
         stays = List.copyOf(stays);
         warnings = List.copyOf(warnings);
+        consents = List.copyOf(consents);
         missing = List.copyOf(missing);
     }
 
@@ -54,6 +57,14 @@ public record Plan(
     }
 
     /**
+     * A risk that the user must accept explicitly.
+     *
+     * @param name the kind of risk, such as {@code unsigned}, by which a script accepts it; need not be unique in a plan
+     * @param what a sentence that describes this case; must not contain anything that changes over time
+     */
+    public record Consent(String name, String what) {}
+
+    /**
      * An unmet requirement.
      *
      * @param host the name of the affected host; empty if the requirement applies to the whole action
@@ -71,7 +82,7 @@ public record Plan(
     public Plan withWarnings(List<String> added) {
         List<String> all =
                 Stream.concat(warnings.stream(), added.stream()).distinct().toList();
-        return new Plan(title, changes, stays, all, missing, phrase, fingerprint);
+        return new Plan(title, changes, stays, all, consents, missing, phrase, fingerprint);
     }
 
     /** Starts building a plan. */
@@ -82,8 +93,8 @@ public record Plan(
     /**
      * Builds a plan. Not thread-safe.
      *
-     * <p>The fingerprint covers the title, the changes without their notes, and the values passed to {@link #basedOn},
-     * each in the order in which they were added. It covers nothing else.
+     * <p>The fingerprint covers the title, the changes without their notes, the consents, and the values passed to
+     * {@link #basedOn}, each in the order in which they were added. It covers nothing else.
      */
     public static final class Builder {
         private static final int FINGERPRINT_BYTES = 16;
@@ -92,6 +103,7 @@ public record Plan(
         private final List<Change> changes = new ArrayList<>();
         private final List<String> stays = new ArrayList<>();
         private final List<String> warnings = new ArrayList<>();
+        private final List<Consent> consents = new ArrayList<>();
         private final List<Missing> missing = new ArrayList<>();
         private final List<String> basis = new ArrayList<>();
         private String section = "";
@@ -136,6 +148,12 @@ public record Plan(
             return this;
         }
 
+        /** Adds a {@link Consent}. */
+        public Builder consent(String name, String what) {
+            consents.add(new Consent(name, what));
+            return this;
+        }
+
         /** Refuses the action because of an unmet requirement on the named host. */
         public Builder missing(String host, Reason reason) {
             missing.add(new Missing(host, reason));
@@ -169,19 +187,24 @@ public record Plan(
             changes.addAll(other.changes());
             stays.addAll(other.stays());
             warnings.addAll(other.warnings());
+            consents.addAll(other.consents());
             missing.addAll(other.missing());
             return basedOn(other.fingerprint());
         }
 
         /** Returns the plan with its fingerprint. */
         public Plan build() {
-            return new Plan(title, changes, stays, warnings, missing, phrase, fingerprint());
+            return new Plan(title, changes, stays, warnings, consents, missing, phrase, fingerprint());
         }
 
         private String fingerprint() {
             List<String> values = new ArrayList<>(List.of(title, String.valueOf(changes.size())));
             for (Change change : changes) {
                 values.addAll(List.of(change.section(), change.subject(), change.what()));
+            }
+            values.add(String.valueOf(consents.size()));
+            for (Consent consent : consents) {
+                values.addAll(List.of(consent.name(), consent.what()));
             }
             values.addAll(basis);
             MessageDigest digest = sha256();

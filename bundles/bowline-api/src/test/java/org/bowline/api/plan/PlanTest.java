@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +49,8 @@ class PlanTest {
                 restore().section("Volumes").change("db", "is kept"),
                 restore().change("db", "is kept").basedOn("1"),
                 restore().basedOn("", "db", "is kept"),
+                restore().consent("unsigned", "a"),
+                restore().consent("unsigned", "b"),
                 restore().include(restore().basedOn("1").build()),
                 restore().include(restore().basedOn("2").build()));
 
@@ -61,6 +64,7 @@ class PlanTest {
                 .change("db", "moves")
                 .stays("web")
                 .warning("slow")
+                .consent("unsigned", "not signed")
                 .refuse(NO_QUORUM)
                 .build();
 
@@ -84,6 +88,17 @@ class PlanTest {
     }
 
     @Test
+    void consentIsGivenByConfirmingThePlanOrByNamingEveryRisk() throws RefusedException {
+        Plan plan = restore().consent("one", "a").consent("two", "b").build();
+
+        Approval.of(plan).check(plan);
+        Approval.accepting("two, one,three").check(plan);
+        assertRefused(Approval.ANY, plan, Approval.CONSENT_REQUIRED);
+        assertRefused(Approval.accepting("one"), plan, Approval.CONSENT_REQUIRED);
+        assertRefused(Approval.of(restore().consent("one", "a").build()), plan, Refusal.PLAN_CHANGED);
+    }
+
+    @Test
     void aRefusedPlanReportsItsOwnReason() {
         Plan refused = restore().refuse(NO_QUORUM).build();
 
@@ -91,7 +106,7 @@ class PlanTest {
         assertRefused(Approval.ofFingerprint("other"), refused, Refusal.NO_QUORUM);
     }
 
-    private static void assertRefused(Approval approval, Plan plan, Refusal refusal) {
+    private static void assertRefused(Approval approval, Plan plan, RefusalType refusal) {
         assertThatThrownBy(() -> approval.check(plan))
                 .isInstanceOfSatisfying(
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(refusal));

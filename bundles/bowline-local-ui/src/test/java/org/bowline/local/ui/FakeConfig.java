@@ -62,7 +62,7 @@ record FakeConfig(FakeState state) {
 
     private static ObjectNode plan(ObjectNode setting, JsonNode values) {
         ObjectNode plan = setting.objectNode().set("refused", setting.path("cannotChange"));
-        List.of("stays", "warnings", "missing").forEach(plan::putArray);
+        List.of("stays", "warnings", "consents", "missing").forEach(plan::putArray);
         ArrayNode changes = plan.putArray("changes");
         for (JsonNode field : journalEntry(setting, values).path("fields")) {
             changes.addObject()

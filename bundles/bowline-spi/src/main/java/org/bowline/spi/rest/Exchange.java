@@ -112,9 +112,10 @@ public interface Exchange {
         return flag("dryRun");
     }
 
-    /** Returns the plan that the client confirmed, or {@link Approval#ANY}; see {@link Route#withPlan}. */
+    /** Returns the plan that the client confirmed, or else the consents that it named; see {@link Route#withPlan}. */
     default Approval approval() throws RefusedException {
-        return query("plan").map(Approval::ofFingerprint).orElse(Approval.ANY);
+        Approval unseen = query("accept").map(Approval::accepting).orElse(Approval.ANY);
+        return query("plan").map(Approval::ofFingerprint).orElse(unseen);
     }
 
     /** Returns a boolean query parameter, or false if it is absent. */

@@ -111,7 +111,8 @@ public record Route(
      */
     public Route withPlan() {
         return withDryRun(Plan.class)
-                .withQuery("plan", "The fingerprint from a dry run. The request is refused if the plan has changed.");
+                .withQuery("plan", "The fingerprint from a dry run. The request is refused if the plan has changed.")
+                .withQuery("accept", "The consents to give without a fingerprint, separated by commas.");
     }
 
     /** Adds a JSON request body, which the handler reads with {@link Exchange#body}. */

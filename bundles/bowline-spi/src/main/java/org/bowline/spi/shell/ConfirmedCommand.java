@@ -11,6 +11,11 @@ public abstract class ConfirmedCommand extends DetailCommand {
     @Option(name = "-y", aliases = "--yes", description = "Skips the confirmation prompt.")
     boolean yes;
 
+    @Option(
+            name = "--accept",
+            description = "The consents that -y gives if the plan asks for them, separated by commas.")
+    String accept = "";
+
     @Option(name = "--dry-run", description = "Shows the plan without changing anything.")
     boolean dry;
 
@@ -45,10 +50,13 @@ public abstract class ConfirmedCommand extends DetailCommand {
      * Asks the user to confirm a plan that has been shown, unless {@code -y} is set. Blocks until the user answers.
      *
      * @throws UsageException if there is no terminal, or if the user does not type the plan's phrase
+     * @throws RefusedException if {@code -y} is set, and the plan needs a consent that {@code --accept} does not name
      */
     protected final Approval confirm(CommandOutput out, Plan plan, String question) throws IOException, UsageException {
-        if (yes || plan.phrase().isEmpty() || !out.isInteractive()) {
-            out.confirm(yes, question);
+        if (yes) {
+            Approval.accepting(accept).check(plan);
+        } else if (plan.phrase().isEmpty() || !out.isInteractive()) {
+            out.confirm(false, question);
         } else {
             String typed = out.prompt(question + " Type \"" + plan.phrase() + "\" to confirm: ");
             if (!typed.equals(plan.phrase())) {

@@ -26,6 +26,7 @@ public final class PlanText {
         });
         plan.stays().forEach(line -> lines.add("Unchanged: " + line));
         plan.warnings().forEach(line -> lines.add("Warning: " + line));
+        plan.consents().forEach(consent -> lines.add("Needs consent (" + consent.name() + "): " + consent.what()));
         for (Plan.Missing missing : plan.missing()) {
             if (plan.missing().size() > 1 || !missing.host().isEmpty()) { // otherwise the command's error is enough
                 lines.add("Missing: " + prefix(missing.host()) + CommandOutput.text(missing.reason()));
