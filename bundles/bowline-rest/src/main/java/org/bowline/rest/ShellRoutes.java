@@ -57,7 +57,13 @@ public final class ShellRoutes implements Routes {
         BooleanSupplier signedIn = exchange.client().alive();
         InputStream in = whileSignedIn(exchange.input(), signedIn);
         OutputStream out = whileSignedIn(response.getOutputStream(), signedIn, OUTPUT_GRACE);
-        shell.serve(in, out, exchange.actor().name(), exchange.role().label(), exchange.remoteAddress())
+        shell.serve(
+                        in,
+                        out,
+                        exchange.actor().name(),
+                        exchange.account(),
+                        exchange.role().label(),
+                        exchange.remoteAddress())
                 .ifPresent(exchange.client().forbidden());
     }
 

@@ -171,7 +171,7 @@ public final class TestApi implements AutoCloseable {
         all.add(modules);
         all.add(new HostsRoutes(pairing, modules));
         all.add(new ImagesRoutes(new FakeImages()));
-        all.add(new ShellRoutes((in, out, user, role, source) -> {
+        all.add(new ShellRoutes((in, out, user, account, role, source) -> {
             in.transferTo(out);
             return Optional.empty();
         }));

@@ -155,8 +155,8 @@ public interface RoleDriver {
     }
 
     /**
-     * Returns the changes, warnings and refusals of a key rotation, or empty if this driver cannot rotate its keys.
-     * It is called on the host that builds the plan, which need not be a node, and must not change anything.
+     * Returns the changes, warnings and refusals of a key rotation, or empty if this driver cannot rotate its keys. It
+     * is called on the host that builds the plan, which need not be a node, and must not change anything.
      *
      * <p>A driver's keys follow the cluster secret: when {@link Cluster#secretHash} differs from the one for which the
      * keys were made, {@link #reconcile} replaces all of them. The secret may change again before that has finished.

@@ -38,7 +38,8 @@ public final class Approval {
 
     /** Accepts any plan that needs no consents other than these, whose names are separated by commas. */
     public static Approval accepting(String names) {
-        Set<String> accepted = Arrays.stream(names.split(",")).map(String::strip).collect(Collectors.toSet());
+        Set<String> accepted =
+                Arrays.stream(names.split(",")).map(String::strip).collect(Collectors.toSet());
         return new Approval(null, accepted);
     }
 

@@ -59,7 +59,8 @@ public record Plan(
     /**
      * A risk that the user must accept explicitly.
      *
-     * @param name the kind of risk, such as {@code unsigned}, by which a script accepts it; need not be unique in a plan
+     * @param name the kind of risk, such as {@code unsigned}, by which a script accepts it; need not be unique in a
+     *     plan
      * @param what a sentence that describes this case; must not contain anything that changes over time
      */
     public record Consent(String name, String what) {}

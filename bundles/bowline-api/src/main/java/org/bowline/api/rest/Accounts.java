@@ -25,6 +25,9 @@ public interface Accounts {
     /** The name of the slice with the group's users. It contains password hashes, so its values must never be shown. */
     String SLICE = "user-secrets";
 
+    /** The prefix of a group user's account id. Any other id has a meaning only on the host that issued it. */
+    String GROUP_ACCOUNT = "group:";
+
     /** Where a user is defined. */
     enum UserScope {
         /** In this host's local state. */
@@ -78,6 +81,15 @@ public interface Accounts {
 
     /** Returns all users, sorted by name. */
     List<UserRow> users();
+
+    /**
+     * Returns whether a user or an API token has been removed, has expired, or no longer has the permissions of a role.
+     * For a group user, the result is false while the group's state is unknown.
+     *
+     * @param account the account id from a request or a command. A later user or token with the same name has another
+     *     id
+     */
+    boolean hasLostRole(String account, String role);
 
     /**
      * Adds a user.

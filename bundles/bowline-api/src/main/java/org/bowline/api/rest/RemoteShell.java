@@ -22,10 +22,12 @@ public interface RemoteShell {
      * @param in the frames from the client
      * @param out the stream to the client, which is flushed after each frame
      * @param user the name of the API token, for the audit log
+     * @param account the token's {@linkplain Accounts#hasLostRole account id}
      * @param role the role of the API token, such as {@code viewer}
      * @param source the client's IP address, for the audit log
      * @return the refusal, if the client was not allowed to run its command; the caller records it in the audit log
      */
-    Optional<RefusedException> serve(InputStream in, OutputStream out, String user, String role, String source)
+    Optional<RefusedException> serve(
+            InputStream in, OutputStream out, String user, String account, String role, String source)
             throws IOException;
 }

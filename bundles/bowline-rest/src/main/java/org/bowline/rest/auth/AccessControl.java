@@ -115,6 +115,6 @@ public final class AccessControl {
     private static Optional<User> provisioned(RestSettings config) {
         return config.adminName().isBlank() || config.adminPasswordHash().isBlank()
                 ? Optional.empty()
-                : Optional.of(new User(config.adminName(), Role.ADMIN, config.adminPasswordHash()));
+                : Optional.of(new User(config.adminName(), Role.ADMIN, config.adminPasswordHash(), null));
     }
 }

@@ -51,6 +51,11 @@ final class ApiTokens {
             return sha256.substring(0, ID_LENGTH);
         }
 
+        /** Returns the token's account id. */
+        String account() {
+            return "token:" + id();
+        }
+
         /** Parses a configuration line that consists of a name, a role and a SHA-256 hash in hex. */
         static ApiToken ofLine(String line) {
             String[] parts = line.strip().split(" ");

@@ -42,6 +42,15 @@ public final class AuditedAccounts implements Accounts {
     }
 
     @Override
+    public boolean hasLostRole(String account, String role) {
+        Role needed = Role.parse(role);
+        boolean validToken = access.tokens.all().stream()
+                .anyMatch(
+                        token -> token.account().equals(account) && token.role().covers(needed));
+        return !validToken && access.users.hasLostRole(account, needed);
+    }
+
+    @Override
     public void addUser(String name, String role, boolean ofGroup, char[] password, Actor actor) throws IOException {
         records.audited(actor, "user.add", name, () -> {
             access.users.add(name, userRole(role), ofGroup ? UserScope.GROUP : UserScope.HOST, password, actor);

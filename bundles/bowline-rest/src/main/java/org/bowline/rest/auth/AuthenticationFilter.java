@@ -114,10 +114,11 @@ public final class AuthenticationFilter implements Filter {
         return authorization != null && authorization.strip().indexOf(' ') > 0;
     }
 
-    private Client client(HttpServletRequest request, String name, Role role, BooleanSupplier alive) {
+    private Client client(HttpServletRequest request, String name, String account, Role role, BooleanSupplier alive) {
         Actor actor = new Actor(name, "rest");
         return new Client(
                 name,
+                account,
                 role,
                 alive,
                 refused -> records.refusedClient(actor, "request.refused", SignInAudit.line(request), refused));
@@ -148,7 +149,12 @@ public final class AuthenticationFilter implements Filter {
             RequestRules.checkCsrf(request, found.csrf);
         }
         request.setAttribute(SessionRoutes.SESSION, found);
-        return client(request, found.user.name(), found.user.role(), () -> access.sessions.alive(found));
+        return client(
+                request,
+                found.user.name(),
+                access.users.account(found.user),
+                found.user.role(),
+                () -> access.sessions.alive(found));
     }
 
     /** Returns whether this is a background request, which must not extend the session. */
@@ -167,6 +173,6 @@ public final class AuthenticationFilter implements Filter {
         }
         ApiTokens.ApiToken token =
                 access.tokens.check(authorization.substring(BEARER.length()).strip());
-        return client(request, token.name(), token.role(), () -> access.tokens.isValid(token));
+        return client(request, token.name(), token.account(), token.role(), () -> access.tokens.isValid(token));
     }
 }

@@ -2,6 +2,7 @@ package org.bowline.rest.auth;
 
 import java.util.Objects;
 import org.bowline.spi.rest.Role;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A user who can sign in on this host.
@@ -9,8 +10,12 @@ import org.bowline.spi.rest.Role;
  * @param name the user name
  * @param role the user's role
  * @param hash the password hash, in the PHC string format
+ * @param id distinguishes this user from an earlier one with the same name. If it is null, it is derived from the
+ *     salted hash, and then survives changes of the password
  */
-record User(String name, Role role, String hash) {
+record User(String name, Role role, String hash, @Nullable String id) {
+    private static final int ID_LENGTH = 16;
+
     /** The maximum length of a user name, in characters. */
     static final int MAX_NAME = 64;
 
@@ -21,6 +26,9 @@ record User(String name, Role role, String hash) {
         }
         Objects.requireNonNull(role, "role");
         Objects.requireNonNull(hash, "hash");
+        if (id == null) {
+            id = RandomSecrets.sha256(name + " " + hash).substring(0, ID_LENGTH);
+        }
     }
 
     boolean isAdmin() {
@@ -28,11 +36,11 @@ record User(String name, Role role, String hash) {
     }
 
     User withRole(Role other) {
-        return new User(name, other, hash);
+        return new User(name, other, hash, id);
     }
 
     User withHash(String other) {
-        return new User(name, role, other);
+        return new User(name, role, other, id);
     }
 
     /** Omits the password hash. */

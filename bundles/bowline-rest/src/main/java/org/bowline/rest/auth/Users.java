@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.Passwords;
+import org.bowline.api.rest.Accounts;
 import org.bowline.api.rest.Accounts.UserRow;
 import org.bowline.api.rest.Accounts.UserScope;
 import org.bowline.spi.rest.Role;
@@ -24,6 +26,8 @@ import org.bowline.spi.rest.Role;
 final class Users {
     /** The maximum number of users per host, and per group. */
     static final int MAX = 200;
+
+    private static final String LOCAL_ACCOUNT = "user:";
 
     /** A dummy hash that is checked for unknown users, so that the response time does not reveal which users exist. */
     private static final String DUMMY_HASH = "$argon2id$nobody";
@@ -72,6 +76,29 @@ final class Users {
         return find(typed).map(User::name).orElse("unknown user");
     }
 
+    /** Returns the {@linkplain Accounts#hasLostRole account id} of a user who is signed in. */
+    String account(User user) {
+        return (scope(user.name()) == UserScope.GROUP ? Accounts.GROUP_ACCOUNT : LOCAL_ACCOUNT) + user.id();
+    }
+
+    /** See {@link Accounts#hasLostRole}. The copy of the group's users is not used, because it may lack a new one. */
+    boolean hasLostRole(String account, Role role) {
+        if (account.startsWith(Accounts.GROUP_ACCOUNT)) {
+            return shared.agreed()
+                    .filter(group -> !accounts(Accounts.GROUP_ACCOUNT, group.users().stream(), role)
+                            .contains(account))
+                    .isPresent();
+        }
+        return !accounts(LOCAL_ACCOUNT, byPrecedence(local.stored(), List.of()), role)
+                .contains(account);
+    }
+
+    private static List<String> accounts(String prefix, Stream<User> users, Role role) {
+        return users.filter(user -> user.role().covers(role))
+                .map(user -> prefix + user.id())
+                .toList();
+    }
+
     List<UserRow> rows() {
         return all().values().stream().map(this::row).toList();
     }
@@ -98,7 +125,7 @@ final class Users {
         if (!DisplayName.isValid(name, User.MAX_NAME) || !NAME.matcher(name).matches()) {
             throw new RefusedException(Refusal.USER_NAME_INVALID, "The requested name is " + SignInAudit.clean(name));
         }
-        User user = new User(name, role, hash(name, password));
+        User user = new User(name, role, hash(name, password), UUID.randomUUID().toString());
         edit(scope, actor, now -> {
             if (has(now, name) || find(name).isPresent()) {
                 throw new RefusedException(Refusal.USER_EXISTS, "A user named " + name + " already exists");

@@ -13,12 +13,14 @@ import org.bowline.spi.rest.Role;
  * The sender of a request, as identified by {@code AuthenticationFilter}.
  *
  * @param name the name of the user or the API token
+ * @param account the account id of the user or the API token
  * @param role the client's role
  * @param alive whether the session or token is still valid; long-lived streams check it repeatedly
  * @param forbidden called when a request is refused because of the role, before the response is sent; may block on disk
  *     I/O
  */
-public record Client(String name, Role role, BooleanSupplier alive, Consumer<RefusedException> forbidden) {
+public record Client(
+        String name, String account, Role role, BooleanSupplier alive, Consumer<RefusedException> forbidden) {
     /** The request attribute that holds the client. */
     public static final String ATTRIBUTE = "org.bowline.rest.client";
 
@@ -26,7 +28,7 @@ public record Client(String name, Role role, BooleanSupplier alive, Consumer<Ref
     public static final String CONNECTION = "org.bowline.rest.connection";
 
     /** A client that has not signed in. */
-    public static final Client ANONYMOUS = new Client("anybody", Role.ANYONE, () -> true, refused -> {});
+    public static final Client ANONYMOUS = new Client("anybody", "anonymous", Role.ANYONE, () -> true, refused -> {});
 
     /** The connection on which a request arrived. */
     public interface Connection {

@@ -59,6 +59,11 @@ public record ServletExchange(
     }
 
     @Override
+    public String account() {
+        return client.account();
+    }
+
+    @Override
     public Role role() {
         return client.role();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.bowline.api.Actor;
@@ -212,5 +213,50 @@ class GroupUsersTest {
         leader.group.commit(Commit.of(ROOT, new Change.Expel(follower.identity.id(), 0)));
         leader.accounts.removeUser("ann", ROOT);
         assertThat(leader.canSignIn("ann")).isFalse();
+    }
+
+    @Test
+    void anAccountSurvivesANewPasswordButIsNotInheritedByName() throws IOException {
+        for (boolean ofGroup : List.of(true, false)) {
+            String name = "eve-" + ofGroup;
+            Accounts accounts = leader.accounts;
+            accounts.addUser(name, "deployer", ofGroup, PASSWORD, ROOT);
+            String account =
+                    leader.access.users.account(leader.access.users.find(name).orElseThrow());
+            assertThat(account.startsWith(Accounts.GROUP_ACCOUNT)).isEqualTo(ofGroup);
+
+            accounts.resetPassword(name, "longer still it is".toCharArray(), ROOT);
+            assertThat(accounts.hasLostRole(account, "deployer")).isFalse();
+            accounts.changeRole(name, "operator", ROOT);
+            assertThat(accounts.hasLostRole(account, "deployer")).isTrue();
+            assertThat(accounts.hasLostRole(account, "operator")).isFalse();
+
+            accounts.removeUser(name, ROOT);
+            accounts.addUser(name, "deployer", ofGroup, PASSWORD, ROOT);
+            assertThat(accounts.hasLostRole(account, "viewer")).isTrue();
+        }
+    }
+
+    @Test
+    void aGroupUserIsNotReportedAsRemovedFromAnOutdatedCopy() throws IOException {
+        String account =
+                leader.access.users.account(leader.access.users.find("ann").orElseThrow());
+        follower.link();
+        assertThat(follower.accounts.hasLostRole(account, "admin")).isFalse();
+
+        follower.restart();
+        assertThat(follower.accounts.hasLostRole(account, "admin")).isFalse();
+    }
+
+    @Test
+    void tokensWithTheSameNameAreSeparateAccounts() throws IOException {
+        Accounts.NewToken old = leader.accounts.createToken("ci", "deployer", OptionalInt.empty(), ROOT);
+        leader.accounts.createToken("ci", "deployer", OptionalInt.empty(), ROOT);
+        String account = leader.access.tokens.check(old.token()).account();
+        assertThat(leader.accounts.hasLostRole(account, "deployer")).isFalse();
+
+        leader.accounts.revokeToken(old.id(), ROOT);
+
+        assertThat(leader.accounts.hasLostRole(account, "deployer")).isTrue();
     }
 }

@@ -165,11 +165,13 @@ public final class ShellServer implements RemoteShell {
     }
 
     @Override
-    public Optional<RefusedException> serve(InputStream in, OutputStream out, String user, String role, String source) {
+    public Optional<RefusedException> serve(
+            InputStream in, OutputStream out, String user, String account, String role, String source) {
         AtomicReference<RefusedException> forbidden = new AtomicReference<>();
         StreamChannel channel = new StreamChannel(in, out);
         ShellUser client = new ShellUser(
                 user,
+                account,
                 "The API token " + user + " from " + source,
                 true,
                 Role.parse(role),

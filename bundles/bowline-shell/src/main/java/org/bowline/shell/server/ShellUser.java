@@ -22,6 +22,7 @@ import org.bowline.spi.shell.ServiceLookup;
  * The user of a shell session. A local user owns the agent's files, so has admin rights without signing in.
  *
  * @param name the actor name that is recorded with changes
+ * @param account the account id of a remote user; empty for a local one
  * @param description describes the user at the start of each audit log message
  * @param remote whether the client is on another machine
  * @param role what the user is allowed to do
@@ -30,6 +31,7 @@ import org.bowline.spi.shell.ServiceLookup;
  */
 record ShellUser(
         String name,
+        String account,
         String description,
         boolean remote,
         Role role,
@@ -45,7 +47,7 @@ record ShellUser(
 
     static ShellUser at(SocketChannel socket, ServiceLookup services) throws IOException {
         String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-        return new ShellUser(NAME, "The system user " + user, false, Role.ADMIN, refusal -> {}, services);
+        return new ShellUser(NAME, "", "The system user " + user, false, Role.ADMIN, refusal -> {}, services);
     }
 
     /**

@@ -72,6 +72,7 @@ final class SingleCommandSession implements ClientSession {
         shell.setJobListener(this::onJobChanged);
         configure(session, commands);
         session.put("USER", client.name());
+        session.put("ACCOUNT", client.account());
     }
 
     @Override

@@ -212,7 +212,8 @@ class RemoteRolesTest {
 
     private void serveViewer(Pipe request) {
         OutputStream ignored = OutputStream.nullOutputStream();
-        shell.server.serve(Channels.newInputStream(request.source()), ignored, "idle", "viewer", "192.0.2.9");
+        shell.server.serve(
+                Channels.newInputStream(request.source()), ignored, "idle", "token:1", "viewer", "192.0.2.9");
     }
 
     private Ran run(Role role, String line) throws Exception {

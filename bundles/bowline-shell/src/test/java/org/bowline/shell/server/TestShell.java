@@ -100,6 +100,7 @@ public final class TestShell implements AutoCloseable {
                                 Channels.newInputStream(request.source()),
                                 Channels.newOutputStream(response.sink()),
                                 "laptop",
+                                "token:1",
                                 role.label(),
                                 "192.0.2.9")
                         .ifPresent(forbidden::add));

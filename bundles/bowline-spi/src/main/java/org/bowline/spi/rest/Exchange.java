@@ -28,6 +28,9 @@ public interface Exchange {
     /** Returns the sender of the request, for the audit log. */
     Actor actor();
 
+    /** Returns the sender's {@linkplain org.bowline.api.rest.Accounts#hasLostRole account id}. */
+    String account();
+
     /** Returns the client's role, which is at least the role that the route requires. */
     Role role();
 

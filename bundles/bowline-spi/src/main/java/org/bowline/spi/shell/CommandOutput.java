@@ -89,6 +89,14 @@ public final class CommandOutput {
     }
 
     /**
+     * Returns the user's {@linkplain org.bowline.api.rest.Accounts#hasLostRole account id}, or empty on the host's own
+     * command line.
+     */
+    public Optional<String> account() {
+        return session.get("ACCOUNT") instanceof String id && !id.isEmpty() ? Optional.of(id) : Optional.empty();
+    }
+
+    /**
      * Formats a value for display. Enums are written as in the REST API, lists are separated by spaces, and reasons
      * include their fix. Null and an empty Optional become an empty string.
      */
