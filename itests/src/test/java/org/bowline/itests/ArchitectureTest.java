@@ -73,6 +73,7 @@ class ArchitectureTest {
             "update -> settings", "SettingsForm: the allowed publishers are a setting",
             "pairing -> cluster", "Cluster: the host table shows which hosts are in use, and their roles",
             "pairing -> content", "ContentReport: the host table shows each host's sync state",
+            "driver-kubernetes -> rest", "Accounts: a kubeconfig ends with the user or API token that created it",
             "rest -> shell", "RemoteShell: REST authenticates users who run remote commands",
             "shell -> rest", "Accounts, SiteCertificate: REST owns the accounts, and the shell restores lost access");
 
@@ -177,8 +178,7 @@ class ArchitectureTest {
 
     private static int layer(String module) {
         Integer layer = LAYERS.get(module.replaceFirst("^(transport|driver)-.*", "$1"));
-        assertThat(layer).as("layer of " + module).isNotNull();
-        return layer;
+        return assertThat(layer).as("layer of " + module).isNotNull().actual();
     }
 
     @Test

@@ -152,7 +152,7 @@ class KubernetesIT extends KubernetesScenario {
         eventually(() -> assertThat(kubectl(listSecrets)).contains("SecretList"));
         rest().delete("/kubernetes/kubeconfigs/" + issued.path("id").asText());
 
-        awaitFailure(listSecrets, "Forbidden");
+        awaitFailure(listSecrets, "access-was-revoked");
         assertThat(kubectl("get secrets")).contains("password");
     }
 

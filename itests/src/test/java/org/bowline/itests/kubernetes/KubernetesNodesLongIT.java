@@ -105,7 +105,7 @@ class KubernetesNodesLongIT extends KubernetesScenario {
                 () -> assertThat(kubectl(read(kubeconfig, server, "secrets"))).contains("SecretList"));
         assertThat(shell(server, "kubernetes:kubeconfigs")).contains("tablet");
         shell(server, "kubernetes:kubeconfig-revoke tablet");
-        awaitFailure(read(kubeconfig, server, "secrets"), "Forbidden");
+        awaitFailure(read(kubeconfig, server, "secrets"), "access-was-revoked");
 
         String snapshot = Json.MAPPER
                 .readTree(shell(server, "kubernetes:snapshot-create -o json"))

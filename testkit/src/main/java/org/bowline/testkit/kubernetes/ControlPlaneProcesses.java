@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 
@@ -88,9 +89,8 @@ final class ControlPlaneProcesses implements Closeable {
                 "--listen-peer-urls=http://" + address + ":12380");
     }
 
-    void startApiServer() throws IOException {
-        start(
-                TestApiServer.program("kube-apiserver"),
+    void startApiServer(List<String> flags) throws IOException {
+        Stream<String> defaults = Stream.of(
                 "--etcd-servers=" + etcdUrl,
                 "--bind-address=" + address,
                 "--secure-port=16443",
@@ -105,6 +105,9 @@ final class ControlPlaneProcesses implements Closeable {
                 "--service-account-key-file=cert.pem",
                 "--service-account-signing-key-file=key.pem",
                 "--disable-admission-plugins=ServiceAccount");
+        start(
+                TestApiServer.program("kube-apiserver"),
+                Stream.concat(defaults, flags.stream()).toArray(String[]::new));
     }
 
     void startControllerManager(List<String> controllers) throws IOException {

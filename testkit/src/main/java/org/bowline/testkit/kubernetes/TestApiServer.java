@@ -172,11 +172,11 @@ public final class TestApiServer implements BeforeAllCallback, AfterEachCallback
         processes().kill("kube-apiserver");
     }
 
-    /** Starts the API server with its earlier data, and waits until it is ready. */
-    public void start() throws IOException {
+    /** Starts the API server with its earlier data and any additional flags, and waits until it is ready. */
+    public void start(String... flags) throws IOException {
         ControlPlaneProcesses running = processes();
         KubernetesClient api = client();
-        running.startApiServer();
+        running.startApiServer(List.of(flags));
         await("the API server")
                 .atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(200))

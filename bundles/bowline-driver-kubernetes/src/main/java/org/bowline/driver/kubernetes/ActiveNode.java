@@ -14,6 +14,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.driver.kubernetes.access.Authorization;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.check.CheckTargets;
@@ -63,6 +64,7 @@ final class ActiveNode implements PathChecks.Source {
     private final ChangeListeners changes;
     private final LostHosts lostHosts;
     private final PathChecks checks;
+    private final Authorization authorization; // guarded by the driver's lock
     private final Attempts attempts = new Attempts();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
@@ -91,6 +93,7 @@ final class ActiveNode implements PathChecks.Source {
         this.controller = controller;
         this.group = group;
         this.changes = changes;
+        authorization = new Authorization(group, node.paths());
         lostHosts =
                 new LostHosts(() -> isActing(this.spec), () -> node.connection().client());
         checks = new PathChecks(this, controlPlane.reports());
@@ -109,6 +112,9 @@ final class ActiveNode implements PathChecks.Source {
 
     void update(NodeSpec next) {
         spec = next;
+        if (next.isControlPlane()) {
+            attempts.run("update the API server's authorization", () -> authorization.update(next));
+        }
     }
 
     /** Stops the threads, and waits for them so that they cannot restore what is removed next. */

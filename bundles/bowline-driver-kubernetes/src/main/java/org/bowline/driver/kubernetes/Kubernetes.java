@@ -1,26 +1,18 @@
 package org.bowline.driver.kubernetes;
 
 import java.io.IOException;
-import java.security.KeyPair;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
-import org.bowline.api.DisplayName;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Assignment.Peer;
-import org.bowline.base.release.Pem;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.check.CheckResult;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
-import org.bowline.driver.kubernetes.pki.CertificateAuthority;
-import org.bowline.driver.kubernetes.pki.NodeCredentials;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -34,16 +26,6 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = Kubernetes.class)
 public final class Kubernetes {
-    /**
-     * An issued kubeconfig, without its secret.
-     *
-     * @param owner the Bowline user who created it
-     * @param createdAt an ISO 8601 time
-     */
-    public record Kubeconfig(String id, String name, String owner, String createdAt) {}
-
-    /** @param kubeconfig the file's text, which is not stored and cannot be retrieved later */
-    public record NewKubeconfig(String id, String kubeconfig) {}
 
     private final KubernetesDriver driver;
     private final Audit audit;
@@ -84,61 +66,6 @@ public final class Kubernetes {
                 result -> result.passed()
                         ? "Passed"
                         : "Failed: " + result.problems().get(0).detail());
-    }
-
-    public List<Kubeconfig> kubeconfigs() throws IOException {
-        return bindings().list();
-    }
-
-    private KubeconfigBindings bindings() throws RefusedException {
-        return new KubeconfigBindings(driver.controlPlane().api());
-    }
-
-    /**
-     * Issues a kubeconfig with the role cluster-admin. Its certificate grants nothing; the access comes from a
-     * ClusterRoleBinding, so it can be revoked.
-     *
-     * @param name describes where the file is used, in up to 64 characters
-     */
-    public NewKubeconfig issueKubeconfig(String name, Actor actor) throws IOException {
-        try {
-            DisplayName.require(name, 64);
-        } catch (IllegalArgumentException e) {
-            throw new RefusedException(Refusal.REQUEST_INVALID, "The name is not valid: " + e.getMessage(), e);
-        }
-        return audit.call(
-                actor,
-                "kubernetes.kubeconfig-create",
-                name,
-                () -> issue(name, actor),
-                issued -> "Kubeconfig " + issued.id());
-    }
-
-    private NewKubeconfig issue(String name, Actor actor) throws IOException {
-        ActiveNode self = driver.controlPlane();
-        String id = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
-        String user = bindings().grant(id, name, actor.name());
-        CertificateAuthority ca = self.node().keys().ca();
-        KeyPair pair = CertificateAuthority.newKeyPair();
-        return new NewKubeconfig(
-                id,
-                NodeCredentials.kubeconfig(
-                        self.spec().assignment().name(),
-                        id,
-                        self.spec().publicApi(),
-                        ca.pem(),
-                        ca.issue(pair.getPublic().getEncoded(), user, List.of(), List.of()),
-                        Pem.text("PRIVATE KEY", pair.getPrivate().getEncoded())));
-    }
-
-    /** @throws RefusedException {@code NOT_FOUND} */
-    public void revokeKubeconfig(String id, Actor actor) throws IOException {
-        audit.run(
-                actor,
-                "kubernetes.kubeconfig-revoke",
-                id,
-                "The kubeconfig no longer grants access",
-                () -> bindings().revoke(id));
     }
 
     /** Returns the etcd snapshots on this node, newest first. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.bowline.api.operation.Operation;
+import org.bowline.driver.kubernetes.access.KubeconfigRequest;
 import org.bowline.driver.kubernetes.check.CheckResult;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
 import org.bowline.driver.kubernetes.recovery.Recoveries;
@@ -22,17 +23,19 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 @RoutePaths("/kubernetes")
 public final class KubernetesRoutes implements Routes {
-    private record KubeconfigRequest(String name) {}
 
     private record RecoveryRequest(Optional<String> snapshot, Optional<String> confirm) {}
 
     private final Kubernetes kubernetes;
+    private final Kubeconfigs kubeconfigs;
     private final Recoveries recoveries;
 
     @Activate
-    public KubernetesRoutes(@Reference Kubernetes kubernetes, @Reference Recoveries recoveries) {
+    public KubernetesRoutes(
+            @Reference Kubernetes kubernetes, @Reference Kubeconfigs kubeconfigs, @Reference Recoveries recoveries) {
         this.recoveries = recoveries;
         this.kubernetes = kubernetes;
+        this.kubeconfigs = kubeconfigs;
     }
 
     @Override
@@ -53,27 +56,28 @@ public final class KubernetesRoutes implements Routes {
                                 "GET",
                                 "/kubernetes/kubeconfigs",
                                 Role.DEPLOYER,
-                                exchange -> exchange.respond(new ItemList<>(kubernetes.kubeconfigs())))
+                                exchange -> exchange.respond(new ItemList<>(kubeconfigs.list())))
                         .describedAs("Lists the kubeconfigs that grant access.")
-                        .returnsList(Kubernetes.Kubeconfig.class),
+                        .returnsList(Kubeconfigs.Kubeconfig.class),
                 Route.of(
                                 "POST",
                                 "/kubernetes/kubeconfigs",
                                 Role.DEPLOYER,
                                 exchange -> exchange.respond(
                                         201,
-                                        kubernetes.issueKubeconfig(
-                                                exchange.body(KubeconfigRequest.class)
-                                                        .name(),
-                                                exchange.actor())))
-                        .describedAs("Creates a personal kubeconfig with the role cluster-admin.")
+                                        kubeconfigs.issue(
+                                                exchange.body(KubeconfigRequest.class),
+                                                exchange.actor(),
+                                                exchange.account())))
+                        .describedAs(
+                                "Creates a kubeconfig that ends with the caller's account. The role is view, edit or admin (the default), and expiresIn is a lifetime such as 8h or 30d.")
                         .withBody(KubeconfigRequest.class)
-                        .returns(201, Kubernetes.NewKubeconfig.class),
+                        .returns(201, Kubeconfigs.NewKubeconfig.class),
                 Route.of(
                                 "DELETE",
                                 "/kubernetes/kubeconfigs/{id}",
                                 Role.DEPLOYER,
-                                exchange -> kubernetes.revokeKubeconfig(exchange.pathParameter("id"), exchange.actor()))
+                                exchange -> kubeconfigs.revoke(exchange.pathParameter("id"), exchange.actor()))
                         .describedAs("Revokes a kubeconfig."),
                 Route.of(
                                 "GET",

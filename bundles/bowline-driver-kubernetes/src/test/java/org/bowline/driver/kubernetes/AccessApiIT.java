@@ -2,17 +2,14 @@ package org.bowline.driver.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
@@ -26,24 +23,6 @@ class AccessApiIT {
     static final TestApiServer SERVER = new TestApiServer();
 
     private final KubernetesClient api = SERVER.client();
-
-    @Test
-    void revokingAKubeconfigDeletesOnlyItsBinding() throws IOException {
-        KubeconfigBindings bindings = new KubeconfigBindings(api);
-        bindings.grant("a1", "laptop", "alice");
-        String user = bindings.grant("b2", "tablet", "bob");
-
-        bindings.revoke("a1");
-
-        assertThat(bindings.list()).extracting("id", "name", "owner").containsExactly(tuple("b2", "tablet", "bob"));
-        ClusterRoleBinding binding =
-                api.rbac().clusterRoleBindings().withName(user).require();
-        assertThat(binding.getSubjects()).extracting("kind", "name").containsExactly(tuple("User", user));
-        assertThat(binding.getRoleRef().getName()).isEqualTo("cluster-admin");
-        assertThatThrownBy(() -> bindings.revoke("a1"))
-                .isInstanceOfSatisfying(
-                        RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(Refusal.NOT_FOUND));
-    }
 
     @Test
     void theConnectionLastsUntilItIsClosedOrItsCredentialsChange(@TempDir Path directory) throws IOException {

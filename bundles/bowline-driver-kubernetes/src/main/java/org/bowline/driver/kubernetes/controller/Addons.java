@@ -54,7 +54,8 @@ public final class Addons {
                     NodePaths.DNS.toString(),
                     "reservedPorts",
                     ports);
-            kubectl.apply(Templates.render("addons.yaml", values));
+            kubectl.apply(
+                    Templates.render("addons.yaml", values) + "---\n" + Templates.render("helm-records.yaml", values));
             applied = desired;
         }
     }

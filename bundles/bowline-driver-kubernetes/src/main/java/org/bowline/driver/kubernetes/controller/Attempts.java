@@ -55,7 +55,7 @@ public final class Attempts {
     /**
      * Like {@link #run}, but returns false without running a step that failed recently. Other steps are not delayed.
      */
-    synchronized boolean runWithBackoff(String action, Step step) {
+    public synchronized boolean runWithBackoff(String action, Step step) {
         Backoff backoff =
                 backoffs.computeIfAbsent(action, key -> new Backoff(System::nanoTime, FIRST_DELAY, MAX_DELAY));
         if (!backoff.isDue()) {
@@ -71,7 +71,7 @@ public final class Attempts {
     }
 
     /** Runs all steps, so that one object or host cannot block the others, and then throws the first failure. */
-    static void runAll(List<Step> steps) throws IOException {
+    public static void runAll(List<Step> steps) throws IOException {
         List<IOException> failures = new ArrayList<>();
         for (Step step : steps) {
             try {

@@ -32,6 +32,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bowline.base.release.Pem;
 import org.bowline.driver.kubernetes.model.Subnet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A P-256 certificate authority. Its certificates are valid from 2000 to 9999, so they do not depend on any clock.
@@ -49,7 +50,7 @@ public record CertificateAuthority(byte[] certificate, byte[] key) {
         X500Name subject = name(name, List.of());
         byte[] key = keys.getPrivate().getEncoded();
         X509v3CertificateBuilder builder = builder(
-                        subject, subject, keys.getPublic().getEncoded())
+                        subject, subject, keys.getPublic().getEncoded(), UNTIL)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.digitalSignature));
         return new CertificateAuthority(sign(builder, key), key);
@@ -75,11 +76,21 @@ public record CertificateAuthority(byte[] certificate, byte[] key) {
      */
     public String issue(byte[] publicKey, String user, List<String> groups, List<String> serverNames)
             throws IOException {
+        return issue(publicKey, user, groups, serverNames, UNTIL);
+    }
+
+    /** Issues a client certificate without groups. Only a user's certificate may depend on a clock. */
+    public String issueUntil(byte[] publicKey, String user, @Nullable Instant expiry) throws IOException {
+        return issue(publicKey, user, List.of(), List.of(), expiry == null ? UNTIL : Date.from(expiry));
+    }
+
+    private String issue(byte[] publicKey, String user, List<String> groups, List<String> serverNames, Date until)
+            throws IOException {
         X509CertificateHolder own = new X509CertificateHolder(certificate);
         KeyPurposeId[] purposes = serverNames.isEmpty()
                 ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
                 : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
-        X509v3CertificateBuilder builder = builder(own.getSubject(), name(user, groups), publicKey)
+        X509v3CertificateBuilder builder = builder(own.getSubject(), name(user, groups), publicKey, until)
                 .addExtension(
                         Extension.authorityKeyIdentifier,
                         false,
@@ -107,11 +118,11 @@ public record CertificateAuthority(byte[] certificate, byte[] key) {
         return name.addRDN(BCStyle.CN, new DERUTF8String(user)).build();
     }
 
-    private static X509v3CertificateBuilder builder(X500Name issuer, X500Name subject, byte[] publicKey)
+    private static X509v3CertificateBuilder builder(X500Name issuer, X500Name subject, byte[] publicKey, Date until)
             throws IOException {
         SubjectPublicKeyInfo key = SubjectPublicKeyInfo.getInstance(publicKey);
         return new X509v3CertificateBuilder(
-                        issuer, new BigInteger(SERIAL_BITS, new SecureRandom()), FROM, UNTIL, subject, key)
+                        issuer, new BigInteger(SERIAL_BITS, new SecureRandom()), FROM, until, subject, key)
                 .addExtension(
                         Extension.subjectKeyIdentifier,
                         false,

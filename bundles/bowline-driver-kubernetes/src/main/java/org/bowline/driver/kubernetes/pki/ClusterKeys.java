@@ -25,7 +25,7 @@ public record ClusterKeys(
         byte[] serviceAccountPublicKey,
         byte[] encryptionKey) {
     /** The prefix of the group that names a node's host; see {@code authorization.yaml}. */
-    static final String HOST_GROUP = "bowline:host:";
+    public static final String HOST_GROUP = "bowline:host:";
 
     /** The certificates that every node needs, in PEM format. */
     public record NodeCertificates(String ca, String kubelet, String kubeletServer, String proxy) {}

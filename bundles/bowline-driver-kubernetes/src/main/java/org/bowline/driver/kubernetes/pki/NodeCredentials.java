@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Pem;
@@ -71,16 +70,6 @@ public final class NodeCredentials {
      * Issues the certificates if they are missing, or the name or an address has changed. May block on another host.
      */
     public void update(NodeSpec spec) throws IOException {
-        if (spec.isControlPlane()) {
-            String groups = spec.nodes().stream()
-                    .map(node -> "'" + ClusterKeys.HOST_GROUP + node.host() + "'")
-                    .collect(Collectors.joining(", "));
-            NodePaths.writeConfig(
-                    "authorization.yaml",
-                    Templates.render(
-                            "authorization.yaml",
-                            Map.of("config", NodePaths.CONFIG, "prefix", ClusterKeys.HOST_GROUP, "groups", groups)));
-        }
         // A host that is removed and added again can get another name, and keeps these files after a takeover.
         String subject = spec.self().name() + " " + spec.self().address()
                 + (spec.isControlPlane() ? " " + spec.publicApi() : "");
@@ -177,7 +166,7 @@ public final class NodeCredentials {
         writeClient(
                 spec,
                 "removed-nodes",
-                "https://127.0.0.1:1/node-was-removed",
+                "https://127.0.0.1:1/access-was-revoked",
                 ca.pem(),
                 ca.issue(publicKey, "nobody", List.of(), List.of()));
     }

@@ -66,8 +66,7 @@ final class RecoveryRules implements OperationType<RecoveryJob> {
         } else {
             plan.change("", "etcd returns to the snapshot " + job.snapshot())
                     .change("", "All containers are restarted")
-                    .warning(
-                            "All later changes to Kubernetes objects are lost, including the revocation of kubeconfigs")
+                    .warning("All later changes to Kubernetes objects are lost")
                     .warning(
                             "Applications return to the versions and values of the snapshot, but keep their current data. This plan does not compare passwords, and does not know what a failed upgrade has written")
                     .stays("Each claim keeps its current volume, even if it was moved or restored after the snapshot")

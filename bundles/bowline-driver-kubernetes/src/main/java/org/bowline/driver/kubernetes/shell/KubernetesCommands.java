@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.shell;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -13,8 +14,10 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.driver.kubernetes.Kubeconfigs;
+import org.bowline.driver.kubernetes.Kubeconfigs.Kubeconfig;
 import org.bowline.driver.kubernetes.Kubernetes;
-import org.bowline.driver.kubernetes.Kubernetes.Kubeconfig;
+import org.bowline.driver.kubernetes.access.KubeconfigRequest;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots.EtcdSnapshot;
@@ -157,15 +160,36 @@ public final class KubernetesCommands {
     @Command(
             scope = "kubernetes",
             name = "kubeconfig-create",
-            description = "Prints a new kubeconfig with the role cluster-admin. It cannot be printed again.")
+            description = "Prints a new kubeconfig. It cannot be printed again.")
     public static final class CreateKubeconfig extends BowlineCommand {
         @Argument(name = "name", multiValued = true, description = "Where the file will be used, such as laptop.")
         List<String> words;
 
+        @Option(name = "--role", description = "The role: view, edit or admin. The default is admin.")
+        @Nullable
+        String role;
+
+        @Option(
+                name = "--namespace",
+                multiValued = true,
+                description = "Limits the role to a namespace. Can be repeated.")
+        @Nullable
+        List<String> namespaces;
+
+        @Option(name = "--expires-in", description = "The lifetime, such as 8h or 30d. The default is no expiry.")
+        @Nullable
+        String expiresIn;
+
         @Override
         protected int run(CommandOutput out) throws Exception {
-            Kubernetes.NewKubeconfig created =
-                    service(Kubernetes.class).issueKubeconfig(required(words, "name"), out.actor());
+            KubeconfigRequest request = new KubeconfigRequest(
+                    required(words, "name"),
+                    Optional.ofNullable(role),
+                    Optional.ofNullable(namespaces),
+                    Optional.ofNullable(expiresIn));
+            Kubeconfigs.NewKubeconfig created = service(Kubeconfigs.class)
+                    .issue(request, out.actor(), out.account().orElse(null));
+            created.warnings().forEach(out::warn);
             created.kubeconfig().lines().forEach(out::line);
             out.progress("To revoke this kubeconfig, run kubernetes:kubeconfig-revoke %s", created.id());
             return OK;
@@ -182,12 +206,20 @@ public final class KubernetesCommands {
             Table<Kubeconfig> table = new Table<Kubeconfig>()
                     .column("id", Kubeconfig::id)
                     .column("name", Kubeconfig::name)
+                    .column("role", Kubeconfig::role)
+                    .column(
+                            "namespaces",
+                            one -> one.namespaces().isEmpty() ? "(all)" : String.join(",", one.namespaces()))
                     .column("owner", Kubeconfig::owner)
-                    .column("created", Kubeconfig::createdAt);
+                    .column("created", Kubeconfig::createdAt)
+                    .column(
+                            "expires",
+                            one -> one.expiresAt().map(CommandOutput::text).orElse("never"))
+                    .column("warnings", one -> String.join(" ", one.warnings()));
             print(
                     out,
                     table,
-                    service(Kubernetes.class).kubeconfigs(),
+                    service(Kubeconfigs.class).list(),
                     "There are no kubeconfigs. Create one with kubernetes:kubeconfig-create.");
             return OK;
         }
@@ -204,8 +236,8 @@ public final class KubernetesCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             String word = required(words, "kubeconfig");
-            Kubernetes kubernetes = service(Kubernetes.class);
-            List<Kubeconfig> found = kubernetes.kubeconfigs().stream()
+            Kubeconfigs kubeconfigs = service(Kubeconfigs.class);
+            List<Kubeconfig> found = kubeconfigs.list().stream()
                     .filter(one -> one.id().equals(word) || one.name().equals(word))
                     .toList();
             if (found.size() > 1 && found.stream().noneMatch(one -> one.id().equals(word))) {
@@ -213,7 +245,7 @@ public final class KubernetesCommands {
                         found.size() + " kubeconfigs are named " + word + ". Use the id from kubernetes:kubeconfigs.");
             }
             String id = found.size() == 1 ? found.get(0).id() : word;
-            kubernetes.revokeKubeconfig(id, out.actor());
+            kubeconfigs.revoke(id, out.actor());
             out.line("Kubeconfig %s has been revoked.", id);
             return OK;
         }

@@ -5,12 +5,16 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Listable;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -91,6 +95,25 @@ public final class ApiCalls {
             remaining -= page.getItems().size();
         }
         return false;
+    }
+
+    /** Sends a request for which fabric8 has no method, and returns the response, whatever its status. */
+    public static HttpResponse<byte[]> send(KubernetesClient api, HttpRequest request) throws IOException {
+        try {
+            return api.getHttpClient().sendAsync(request, byte[].class).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the Kubernetes API server");
+        } catch (ExecutionException e) {
+            throw new IOException("the Kubernetes API server does not respond", e.getCause());
+        }
+    }
+
+    /** Returns the texts of the warnings in a response. */
+    public static List<String> warnings(HttpResponse<?> response) {
+        return response.headers("Warning").stream()
+                .map(header -> header.replaceAll("^299 - \"|\"$", "").replace("\\\"", "\""))
+                .toList();
     }
 
     /** Returns the HTTP status with which the server rejected a call, or 0 if the failure has another cause. */

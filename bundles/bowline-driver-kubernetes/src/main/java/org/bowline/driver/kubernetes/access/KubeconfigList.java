@@ -1,0 +1,19 @@
+package org.bowline.driver.kubernetes.access;
+
+import java.util.List;
+
+/**
+ * The kubeconfigs of a cluster, as far as one host knows them. No list of revocations is needed: an id up to
+ * {@code newest} that is not listed has been revoked.
+ *
+ * @param newest a later id belongs to a kubeconfig that this host has not heard of yet
+ */
+public record KubeconfigList(String cluster, String newest, List<IssuedKubeconfig> items) {
+    public KubeconfigList {
+        items = List.copyOf(items);
+    }
+
+    boolean covers(String id) {
+        return id.compareTo(newest) <= 0;
+    }
+}

@@ -1,0 +1,245 @@
+package org.bowline.driver.kubernetes.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.bowline.driver.kubernetes.access.TestKubeconfigs.NOW;
+import static org.bowline.driver.kubernetes.access.TestKubeconfigs.grant;
+import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.bowline.api.RefusedException;
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.base.release.Pem;
+import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.Templates;
+import org.bowline.driver.kubernetes.pki.CertificateAuthority;
+import org.bowline.driver.kubernetes.pki.NodeCredentials;
+import org.bowline.kubernetes.client.api.Clients;
+import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.PodSecurity;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class KubeconfigsApiIT {
+    @RegisterExtension
+    static final TestApiServer SERVER = new TestApiServer("clusterrole-aggregation-controller");
+
+    private final TestKubeconfigs site = new TestKubeconfigs();
+    private final KubernetesClient api = SERVER.client();
+    private final KubeconfigBindings bindings = new KubeconfigBindings(api);
+    private final List<KubernetesClient> clients = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    KubeconfigsApiIT() throws IOException {}
+
+    @AfterEach
+    void closeClients() {
+        clients.forEach(KubernetesClient::close);
+    }
+
+    /** One test, because the server needs a restart to get the authorizers, and loses the default roles afterwards. */
+    @Test
+    void aKubeconfigHasOnlyItsRoleAndOnlyUntilItEnds() throws IOException {
+
+        new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig())
+                .apply(Templates.render("helm-records.yaml", Map.of()));
+        Files.writeString(
+                directory.resolve("removed-nodes.conf"),
+                Files.readString(SERVER.kubeconfig()).replace(":16443", ":1/access-was-revoked"));
+        SERVER.stop();
+        SERVER.start("--authorization-config=" + writeAuthorization());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Stream.of("view", "edit", "admin").allMatch(this::isAggregated));
+
+        checkViewer();
+        checkNamespaceAdmin();
+        checkRevocation();
+    }
+
+    private boolean isAggregated(String role) {
+        return api.rbac().clusterRoles().withName(role).require().getRules().stream()
+                .anyMatch(rule -> rule.getResources().contains("pods/log"));
+    }
+
+    private void checkViewer() throws IOException {
+        IssuedKubeconfig issued = issue(grant("view"));
+        KubernetesClient viewer = connect(issued, null);
+        awaitStatus(200, () -> viewer.pods().inAnyNamespace().list());
+        awaitStatus(403, () -> viewer.secrets().inNamespace("default").list());
+        awaitStatus(403, () -> viewer.resource(pod("default", false)).create());
+
+        KubernetesClient expired = connect(issued, Instant.now().minusSeconds(1));
+        awaitStatus(401, () -> expired.pods().inAnyNamespace().list());
+    }
+
+    private void checkNamespaceAdmin() throws IOException {
+        String shop = SERVER.newNamespace();
+        KubernetesClient user = connect(issue(grant("admin", shop)), null);
+        Secret record = api.resource(secret(shop, "sh.helm.release.v1.shop.v1", Map.of("owner", "helm")))
+                .create();
+
+        awaitStatus(200, () -> user.resource(pod(shop, false)).dryRun().create());
+        awaitStatus(200, () -> user.resource(secret(shop, "own", Map.of())).create());
+        awaitStatus(403, () -> user.resource(pod(shop, true)).dryRun().create());
+        awaitStatus(403, () -> user.secrets().inNamespace("kube-system").list());
+        awaitStatus(
+                403,
+                () -> user.resource(secret(shop, "own", Map.of("owner", "helm")))
+                        .update());
+        awaitStatus(
+                403,
+                () -> user.resource(secret(shop, "sh.helm.release.v1.shop.v2", Map.of()))
+                        .create());
+        awaitStatus(403, () -> user.resource(record).delete());
+        assertThatThrownBy(() -> new PodSecurity(user).enforce(shop, PodSecurity.PRIVILEGED))
+                .hasMessageContaining("403");
+
+        new PodSecurity(api).enforce(shop, PodSecurity.PRIVILEGED);
+        reconcile(site.list());
+        awaitStatus(403, () -> user.pods().inNamespace(shop).list());
+        checkRefusedNamespaces(shop);
+    }
+
+    private void checkRefusedNamespaces(String privileged) {
+        String unlabelled = SERVER.newNamespace();
+        api.resource(pod(unlabelled, true)).create();
+        for (String namespace : List.of(privileged, unlabelled, "kube-system")) {
+            assertThatThrownBy(() -> issue(grant("edit", "default", namespace)))
+                    .isInstanceOfSatisfying(
+                            RefusedException.class,
+                            e -> assertThat(e.refusal()).isEqualTo(KubeconfigBindings.NAMESPACE_PRIVILEGED));
+        }
+        assertThat(PodSecurity.level(api.namespaces().withName("default").require()))
+                .isEmpty();
+        assertThatThrownBy(() -> issue(grant("view", "missing"))).isInstanceOf(RefusedException.class);
+    }
+
+    private void checkRevocation() throws IOException {
+        KubeconfigList lagging = site.list();
+        IssuedKubeconfig kept = issue(grant("admin"));
+        IssuedKubeconfig lost = issue(grant("admin"));
+        reconcile(lagging);
+        KubernetesClient thief = connect(lost, null);
+        var binding = api.rbac().clusterRoleBindings().withName(lost.user());
+        var copy = binding.require()
+                .edit()
+                .withNewMetadata()
+                .withName("copy")
+                .endMetadata()
+                .build();
+        awaitStatus(200, () -> thief.resource(copy).create());
+
+        // As after an etcd restore, the revoked kubeconfig has its binding, and the valid one has none.
+        site.revoke(lost);
+        bindings.revoke(kept);
+        writeAuthorization();
+        awaitStatus(500, () -> thief.nodes().list());
+        Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), directory.resolve("kubeconfig"));
+        assertThatThrownBy(() -> kubectl.drain("a")).hasMessageContaining("access-was-revoked");
+
+        reconcile(site.list());
+        assertThat(binding.get()).isNull();
+        KubernetesClient admin = connect(kept, null);
+        awaitStatus(
+                200,
+                () -> admin.resource(secret("default", "record", Map.of("owner", "helm")))
+                        .create());
+    }
+
+    private void reconcile(KubeconfigList list) throws IOException {
+        bindings.reconcile(list, ClusterState.of(api.namespaces().list().getItems()));
+    }
+
+    private IssuedKubeconfig issue(Grant grant) throws IOException {
+        bindings.prepareNamespaces(grant);
+        IssuedKubeconfig issued = site.issue(grant);
+        bindings.grant(issued);
+        return issued;
+    }
+
+    private Path writeAuthorization() throws IOException {
+        String text = new Authorization(site.cluster.group, new NodePaths(directory))
+                .render(site.cluster.spec(FIRST), NOW)
+                .replace(NodePaths.CONFIG.toString(), directory.toString());
+        Path file = directory.resolve("authorization.yaml");
+        AtomicFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
+        return file;
+    }
+
+    private KubernetesClient connect(IssuedKubeconfig issued, Instant expiry) throws IOException {
+        CertificateAuthority ca = new CertificateAuthority(
+                Pem.read(SERVER.kubeconfig().resolveSibling("cert.pem"), "CERTIFICATE"),
+                Pem.read(SERVER.kubeconfig().resolveSibling("key.pem"), "PRIVATE KEY"));
+        KeyPair pair = CertificateAuthority.newKeyPair();
+        String text = NodeCredentials.kubeconfig(
+                "plant",
+                issued.id(),
+                "https://" + api.getMasterUrl().getAuthority(),
+                ca.pem(),
+                ca.issueUntil(pair.getPublic().getEncoded(), issued.user(), expiry),
+                Pem.text("PRIVATE KEY", pair.getPrivate().getEncoded()));
+        KubernetesClient client = Clients.open(Files.writeString(directory.resolve("kubeconfig"), text));
+        clients.add(client);
+        return client;
+    }
+
+    private static void awaitStatus(int expected, Runnable request) {
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            try {
+                request.run();
+                assertThat(expected).as("the request has succeeded").isEqualTo(200);
+            } catch (KubernetesClientException e) {
+                assertThat(e.getCode()).as(e.getMessage()).isEqualTo(expected);
+            }
+        });
+    }
+
+    private static Secret secret(String namespace, String name, Map<String, String> labels) {
+        return new SecretBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .withLabels(labels)
+                .endMetadata()
+                .build();
+    }
+
+    private static Pod pod(String namespace, boolean hostPid) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName("web")
+                .endMetadata()
+                .withNewSpec()
+                .withHostPID(hostPid)
+                .addNewContainer()
+                .withName("web")
+                .withImage("web")
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+}
