@@ -1,5 +1,6 @@
 package org.bowline.time;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import org.bowline.api.identity.HostId;
  *     while it was off
  */
 record Sample(HostId host, long offset, boolean ntp, long lost) {
+    /** Limits how far a stolen follower can move the leaders' clocks. In ms. */
+    private static final long MAX_DOWNTIME = Duration.ofDays(3653).toMillis();
+
     boolean isLost() {
         return lost > 0;
     }
@@ -30,7 +34,9 @@ record Sample(HostId host, long offset, boolean ntp, long lost) {
 
     /**
      * Selects the clock to follow if the leaders have all lost their time. A follower qualifies if its clock is not
-     * earlier than any time that the leaders had reached. Without one, the hosts at least agree with each other.
+     * earlier than any time that the leaders had reached, and at most ten years later. Of two middle clocks, the
+     * earlier one is used, because only a late one can still be far off. Without such a follower, the hosts at least
+     * agree with each other.
      *
      * @param leaders not empty
      */
@@ -39,11 +45,11 @@ record Sample(HostId host, long offset, boolean ntp, long lost) {
                 .mapToLong(leader -> leader.offset() + leader.lost())
                 .max()
                 .orElseThrow();
-        return median(followers.stream()
-                        .filter(follower -> follower.offset() >= earliest)
-                        .toList())
-                .or(() -> median(leaders))
-                .orElseThrow();
+        List<Sample> plausible = followers.stream()
+                .filter(follower -> follower.offset() >= earliest && follower.offset() <= earliest + MAX_DOWNTIME)
+                .sorted(Comparator.comparingLong(Sample::offset))
+                .toList();
+        return plausible.isEmpty() ? median(leaders).orElseThrow() : plausible.get((plausible.size() - 1) / 2);
     }
 
     /** Of two middle clocks, returns the later one, because a clock that fails almost always falls behind. */

@@ -190,6 +190,22 @@ class ClockSynchroniserTest {
     }
 
     @Test
+    void oneFollowerCannotMoveALeaderThatLostItsTimeFarIntoTheFuture() throws IOException {
+        leaders = "a";
+        new Machine('a', -60_000);
+        Machine leader = new Machine('a', -YEARS);
+        Machine stolen = new Machine('b', 100 * YEARS);
+        leader.synchronise();
+        assertThat(leader.steps()).isEmpty();
+
+        stolen.start = YEARS;
+        new Machine('c', 0);
+        synchronise("abc");
+
+        assertThat(errors()).containsOnly(0L);
+    }
+
+    @Test
     void followersFollowALeaderWhoseClockIsSetBackDeliberately() throws IOException {
         leaders = "a";
         Machine leader = new Machine('a', YEARS);
