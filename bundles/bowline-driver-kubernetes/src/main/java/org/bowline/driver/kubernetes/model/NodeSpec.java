@@ -101,9 +101,13 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
         return leaving.contains(node.host());
     }
 
-    /** Returns the API endpoint of the kubelet and kube-proxy. An nftables rule leads it to a working API server. */
+    /**
+     * Returns the API endpoint of the kubelet and kube-proxy. An nftables rule leads it to a working API server. It is
+     * not the Service's port, which kube-proxy blocks once the last API server has stopped. kube-proxy could then never
+     * learn that one is back.
+     */
     public String kubeletApi() {
-        return "https://" + config.apiAddress();
+        return "https://" + config.apiAddress() + ":" + API_PORT;
     }
 
     /** Returns the API endpoint for users. Applies to control-plane nodes only. */

@@ -224,7 +224,7 @@ public final class PodNetwork {
         values.put("podRange", spec.config().pods());
         String api = "ip daddr " + spec.config().apiAddress();
         List<String> targets = apiServers.forKubelet();
-        values.put("balanceLocal", api + " tcp dport 443 " + balance(targets));
+        values.put("balanceLocal", api + " tcp dport { 443, " + NodeSpec.API_PORT + " } " + balance(targets));
         values.put(
                 "balanceForPods",
                 "iifname " + BRIDGE + " " + api + " tcp dport " + NodeSpec.API_PORT + " " + balance(targets));

@@ -54,7 +54,7 @@ class PodNetworkTest {
     @Test
     void aWorkerBalancesItsRequestsAcrossTheApiServers() throws Exception {
         assertThat(rules(TestNodes.spec(WORKER), BOTH, Set.of()))
-                .containsPattern("daddr 10.96.0.1 tcp dport 443 dnat .* mod 2 .*192.0.2.1.*192.0.2.2.*6443")
+                .containsPattern("daddr 10.96.0.1 tcp dport \\{ 443, 6443 } dnat .* mod 2 .*192.0.2.1.*192.0.2.2.*6443")
                 .doesNotContain(VIRTUAL_IP + " tcp", "reject", "${");
     }
 
