@@ -177,6 +177,22 @@ function NodeRow({ node, shade }: { node: Node; shade: Shade }) {
               <Chip tone={shade(COMPONENTS[state])} text={state === 'running' ? name : `${name}: ${state}`} />
             </DialogButton>
           ))}
+          {node.components.some(({ name }) => name === 'kube-apiserver') && (
+            <DialogButton
+              kind="quiet"
+              label={`Audit log of Kubernetes on ${node.hostName}`}
+              reason={reason}
+              dialog={(close) => (
+                <LogDialog
+                  name={`API requests on ${node.hostName}`}
+                  path={`/cluster/nodes/${node.host}/logs?component=audit`}
+                  onClose={close}
+                />
+              )}
+            >
+              Audit log
+            </DialogButton>
+          )}
         </div>
       </td>
     </tr>

@@ -60,9 +60,7 @@ public final class Kubernetes {
                 actor,
                 "kubernetes.check",
                 "",
-                () -> new AcceptanceCheck(
-                                driver.controlPlane(), driver.manifest().pauseImage())
-                        .run(),
+                () -> new AcceptanceCheck(driver.controlPlane(), driver.images().pause()).run(),
                 result -> result.passed()
                         ? "Passed"
                         : "Failed: " + result.problems().get(0).detail());

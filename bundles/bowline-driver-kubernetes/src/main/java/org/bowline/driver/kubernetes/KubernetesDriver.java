@@ -38,7 +38,6 @@ import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.file.StateFile;
-import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.Kubectl;
@@ -61,6 +60,7 @@ import org.bowline.driver.kubernetes.node.LocalNode;
 import org.bowline.driver.kubernetes.node.NodeHealth;
 import org.bowline.driver.kubernetes.node.RecoveryState;
 import org.bowline.driver.kubernetes.node.Repairs;
+import org.bowline.driver.kubernetes.node.SystemImages;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
@@ -120,7 +120,10 @@ public final class KubernetesDriver implements RoleDriver {
         this.group = group;
         this.registry = registry;
         this.imagesInUse = imagesInUse;
-        bundles = new Bundles(store, new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
+        bundles = new Bundles(
+                store,
+                imagesInUse::imagesIn,
+                new NodePaths(host.data().toAbsolutePath().resolve(NAME)));
         controlPlane = new ControlPlaneClient(peers, new NodeReports(presence));
         NetworkModules modules =
                 new NetworkModules(bundles.paths(), NetworkModuleBinding::isInstalled, System::nanoTime);
@@ -199,7 +202,7 @@ public final class KubernetesDriver implements RoleDriver {
                 + spec.self().number());
         if (active == null) {
             Addons addons = new Addons(
-                    Kubectl.of(paths()), bundle -> bundles.read(bundle).dnsImage(), this::reservedPorts);
+                    Kubectl.of(paths()), bundle -> bundles.images(bundle).dns(), this::reservedPorts);
             ClusterController controller = new ClusterController(addons, imagesInUse, host);
             active = new ActiveNode(spec, local, network, controlPlane, controller, group, changes);
             active.start();
@@ -347,9 +350,9 @@ public final class KubernetesDriver implements RoleDriver {
                 .filter(state -> !state.isStale());
     }
 
-    /** Returns the manifest of the bundle that this node runs. */
-    KubernetesManifest manifest() throws IOException {
-        return bundles.read(active().spec().assignment().content().orElseThrow());
+    /** Returns the images of the bundle that this node runs. */
+    SystemImages images() throws IOException {
+        return bundles.images(active().spec().assignment().content().orElseThrow());
     }
 
     Set<Integer> reservedPorts() {

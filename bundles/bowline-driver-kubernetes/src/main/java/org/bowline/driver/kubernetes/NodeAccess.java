@@ -110,7 +110,7 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
 
     @Override
     public Optional<String> ingressImage() throws IOException {
-        return Optional.of(driver.manifest().ingressImage()).filter(image -> !image.isEmpty());
+        return Optional.of(driver.images().ingress()).filter(image -> !image.isEmpty());
     }
 
     @Override

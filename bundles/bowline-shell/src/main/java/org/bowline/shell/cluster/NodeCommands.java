@@ -37,7 +37,8 @@ public final class NodeCommands {
 
         @Option(
                 name = "--component",
-                description = "The program to show, such as kubelet. The default depends on the driver.",
+                description =
+                        "The program to show, such as kubelet, or audit for the audit log of Kubernetes. The default depends on the driver.",
                 valueToShowInHelp = "")
         String component = "";
 

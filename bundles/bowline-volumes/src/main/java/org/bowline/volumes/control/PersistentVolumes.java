@@ -32,7 +32,8 @@ final class PersistentVolumes {
     static final long EPHEMERAL = 0;
 
     private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
-    private static final String HOST = "bowline.io/host"; // also the label that the driver gives each node
+    private static final String HOST = "bowline.io/host";
+    private static final String HOST_LABEL = "node-restriction.kubernetes.io/bowline-host"; // set by the driver
     private static final String CLAIM = "bowline.io/claim";
     private static final String GENERATION = "bowline.io/generation";
 
@@ -147,8 +148,8 @@ final class PersistentVolumes {
     /** Returns a new PersistentVolume, which {@link #boundTo} completes. */
     static PersistentVolume create(Origin origin) {
         Source source = origin.source();
-        NodeSelectorRequirement onHost =
-                new NodeSelectorRequirement(HOST, "In", List.of(source.host().value()));
+        NodeSelectorRequirement onHost = new NodeSelectorRequirement(
+                HOST_LABEL, "In", List.of(source.host().value()));
         return new PersistentVolumeBuilder()
                 .withNewMetadata()
                 .withName(source.volume())

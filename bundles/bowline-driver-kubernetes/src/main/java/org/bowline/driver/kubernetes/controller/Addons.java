@@ -13,8 +13,8 @@ import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * Installs CoreDNS and the rule for host ports, and does so again if CoreDNS is deleted or its Service no longer
- * selects it. Not thread-safe.
+ * Installs CoreDNS and the rules for host ports and kubelets, and does so again if CoreDNS is deleted or its Service no
+ * longer selects it. Not thread-safe.
  */
 public final class Addons {
     /** Reads the name of the CoreDNS image from a Kubernetes bundle. */

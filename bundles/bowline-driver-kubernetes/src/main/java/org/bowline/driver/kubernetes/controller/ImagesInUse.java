@@ -16,6 +16,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentUser;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
@@ -54,6 +55,14 @@ public final class ImagesInUse implements ContentUser {
         this.images = images;
         slice = group.slice("kubernetes-images", Usage.class);
         clusters = group.slice(Cluster.SLICE, Cluster.class);
+    }
+
+    /** Returns the images in one archive, whatever the others contain under the same names. */
+    public List<Image> imagesIn(Digest archive) {
+        return images.archives().stream()
+                .filter(item -> item.digest().equals(archive))
+                .flatMap(item -> item.images().stream())
+                .toList();
     }
 
     /** Commits the images of all pods if they have changed. */

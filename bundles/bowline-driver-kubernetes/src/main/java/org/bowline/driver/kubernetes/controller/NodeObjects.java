@@ -20,8 +20,8 @@ import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * Labels and taints the Node objects, because a kubelet may not set its own role. Deletes those of removed hosts, whose
- * kubelets may have registered again.
+ * Labels and taints the Node objects, because a kubelet may not set its own role or host. Deletes those of removed
+ * hosts, whose kubelets may have registered again.
  */
 final class NodeObjects {
     private static final String ROLE = "node-role.kubernetes.io/";
@@ -35,22 +35,25 @@ final class NodeObjects {
     record Delete() implements Change {}
 
     /** @param taints all taints that the node should have */
-    record SetRole(String label, List<Taint> taints) implements Change {}
+    record SetRole(Map<String, String> labels, List<Taint> taints) implements Change {}
 
     /** Returns the change that a node needs, or empty if it is up to date. */
     static Optional<Change> decide(NodeSpec spec, Node object) {
-        Map<String, String> labels = object.getMetadata().getLabels();
         Optional<Peer> node = spec.nodeNamed(object.getMetadata().getName());
         if (node.isEmpty()) {
             // A node that is Ready may have been added by a change that this host has not seen yet.
             boolean ready = KubernetesObjects.condition(object, "Ready").equals("True");
-            return isUnknown(spec, object) && !ready ? Optional.of(new Delete()) : Optional.empty();
+            return isUnknown(spec, object) && (!ready || object.isMarkedForDeletion())
+                    ? Optional.of(new Delete())
+                    : Optional.empty();
         }
-        String label = ROLE + node.get().role().label();
+        String host = node.get().host().value();
+        Map<String, String> labels = Map.of(
+                ROLE + node.get().role().label(), "", NodeSpec.HOST_LABEL, host, NodeSpec.REGISTRATION_LABEL, host);
         List<Taint> taints = new ArrayList<>(object.getSpec().getTaints());
         boolean hasTaint = taints.removeIf(taint -> taint.getKey().equals(CONTROL_PLANE));
         boolean needsTaint = !spec.runsWorkloads(node.get());
-        if (labels.containsKey(label) && hasTaint == needsTaint) {
+        if (KubernetesObjects.hasLabels(object, labels) && hasTaint == needsTaint) {
             return Optional.empty();
         }
         if (needsTaint) {
@@ -59,7 +62,7 @@ final class NodeObjects {
                     .withEffect("NoSchedule")
                     .build());
         }
-        return Optional.of(new SetRole(label, taints));
+        return Optional.of(new SetRole(labels, taints));
     }
 
     static void reconcile(NodeSpec spec, ClusterState state, KubernetesClient api) throws IOException {
@@ -76,7 +79,8 @@ final class NodeObjects {
     }
 
     private static boolean isUnknown(NodeSpec spec, Node object) {
-        return object.getMetadata().getLabels().containsKey(NodeSpec.HOST_LABEL)
+        Map<String, String> labels = object.getMetadata().getLabels();
+        return (labels.containsKey(NodeSpec.HOST_LABEL) || labels.containsKey(NodeSpec.REGISTRATION_LABEL))
                 && spec.nodeNamed(object.getMetadata().getName()).isEmpty();
     }
 
@@ -109,14 +113,24 @@ final class NodeObjects {
 
     private static void apply(Change change, Node live, KubernetesClient api) {
         if (change instanceof SetRole role) {
-            live.getMetadata().getLabels().put(role.label(), "");
+            live.getMetadata().getLabels().putAll(role.labels());
             live.getSpec().setTaints(role.taints());
             api.nodes().resource(live).update();
         } else {
-            api.nodes()
-                    .resource(live)
-                    .lockResourceVersion(live.getMetadata().getResourceVersion())
-                    .delete();
+            delete(live, api);
+        }
+    }
+
+    /** Deletes a node, and then removes its finalizers, with which a removed host could stay in the cluster. */
+    private static void delete(Node node, KubernetesClient api) {
+        api.nodes()
+                .resource(node)
+                .lockResourceVersion(node.getMetadata().getResourceVersion())
+                .delete();
+        Node remaining = api.nodes().resource(node).get();
+        if (remaining != null && remaining.isMarkedForDeletion()) {
+            remaining.getMetadata().setFinalizers(List.of());
+            api.nodes().resource(remaining).update();
         }
     }
 }

@@ -28,6 +28,10 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
             + "|wal-dir|force-new-cluster|unsafe-.*|discovery.*|initial-cluster.*|etcd-prefix|etcd-servers-overrides"
             + "|storage-.*|root|root-dir|state|address|port|secure-port|bind-address|authorization-mode");
 
+    /** Bowline sets these, but does not depend on them. An admin's flag comes later, and so takes precedence. */
+    private static final Pattern ADJUSTABLE = Pattern.compile("audit-log-max(size|backup|age)|audit-policy-file"
+            + "|admission-control-config-file|service-account-extend-token-expiration|terminated-pod-gc-threshold");
+
     public ComponentFlags {
         byComponent = Collections.unmodifiableMap(new TreeMap<>(byComponent));
     }
@@ -78,7 +82,8 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
         boolean generated = Templates.source(component + ".args")
                 .lines()
                 .anyMatch(line -> line.equals("--" + name) || line.startsWith("--" + name + "="));
-        if (generated || UNSAFE.matcher(name).matches()) {
+        if ((generated && !ADJUSTABLE.matcher(name).matches())
+                || UNSAFE.matcher(name).matches()) {
             throw new RefusedException(
                     ClusterConfig.INVALID,
                     "%s cannot contain --%s, because Bowline depends on its value"

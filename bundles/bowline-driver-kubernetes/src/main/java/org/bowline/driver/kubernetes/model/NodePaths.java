@@ -50,6 +50,11 @@ public record NodePaths(Path root) {
         return node().resolve("etcd");
     }
 
+    /** Returns the API server's current audit log. The rotated files are beside it. */
+    public Path auditLog() {
+        return node().resolve("daemons/kube-apiserver/audit.log");
+    }
+
     /** Returns the file with the cluster's keys, which only control-plane nodes have. */
     public Path keys() {
         return node().resolve("keys.json");

@@ -21,8 +21,14 @@ import org.bowline.api.identity.HostId;
  * @param bootstraps whether this node may create the cluster's keys and an empty etcd
  */
 public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> leaving, boolean bootstraps) {
-    /** The node label whose value is the host id. Volumes are bound to it, because a node name can be reused. */
-    public static final String HOST_LABEL = "bowline.io/host";
+    /**
+     * The node label whose value is the host id. Volumes are bound to it, because a node name can be reused. Kubernetes
+     * does not let a kubelet set a label with this prefix.
+     */
+    public static final String HOST_LABEL = "node-restriction.kubernetes.io/bowline-host";
+
+    /** The label with which a kubelet registers. It marks a node as Bowline's before it has the {@link #HOST_LABEL}. */
+    public static final String REGISTRATION_LABEL = "bowline.io/host";
 
     public static final int API_PORT = 6443;
     public static final int KUBELET_PORT = 10250;

@@ -5,21 +5,30 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
+import org.bowline.api.content.Image;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
+import org.bowline.base.json.Json;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.model.NodePaths;
 
-/** Reads Kubernetes bundles from the content store, and unpacks their programs. Calls block on disk I/O. */
-public record Bundles(ContentStore store, NodePaths paths) {
+/**
+ * Reads Kubernetes bundles from the content store, and unpacks their programs. Calls block on disk I/O.
+ *
+ * @param catalog returns the images in a content item
+ */
+public record Bundles(ContentStore store, Function<Digest, List<Image>> catalog, NodePaths paths) {
+    private static final String IMAGES = "images.json";
     private static final Pattern CONTROL_PLANE_ONLY =
             Pattern.compile("etcd.*|helm|kubectl|kube-(apiserver|controller-manager|scheduler)");
 
@@ -45,12 +54,21 @@ public record Bundles(ContentStore store, NodePaths paths) {
         }
     }
 
+    /** Returns the images of a bundle. Once it is unpacked, a node can start without the catalog. */
+    public SystemImages images(Digest content) throws IOException {
+        Path unpacked = directory(content).resolve(IMAGES);
+        return Files.exists(unpacked)
+                ? Json.MAPPER.readValue(Files.readAllBytes(unpacked), SystemImages.class)
+                : SystemImages.of(read(content), catalog.apply(content));
+    }
+
     /** Unpacks the programs that a role needs, unless that was done before. A power cut cannot leave partial files. */
     Programs unpack(Digest content, NodeRole role) throws IOException {
         KubernetesManifest manifest = read(content);
         Path directory = directory(content);
         if (!Files.isDirectory(directory)) {
             Path partial = FileTree.stage(directory);
+            AtomicFiles.replace(partial.resolve(IMAGES), Json.bytes(images(content)));
             try (InputStream in = store.open(content, 0)) {
                 TarReader tar = new TarReader(in, Bundles::invalid);
                 for (var next = tar.next(); next.isPresent(); next = tar.next()) {

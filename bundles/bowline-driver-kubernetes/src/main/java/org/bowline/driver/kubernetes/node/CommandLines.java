@@ -12,6 +12,7 @@ import org.bowline.base.kubernetes.KubernetesMinor;
 import org.bowline.base.process.SystemProgram;
 import org.bowline.driver.kubernetes.model.ComponentFlags;
 import org.bowline.driver.kubernetes.model.Components;
+import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.Templates;
 
 /**
@@ -23,6 +24,18 @@ record CommandLines(Bundles.Programs programs, Map<String, Object> values, Compo
     /** The errors of Go's packages flag and pflag. */
     private static final Pattern REJECTION = Pattern.compile(
             "(unknown flag|flag provided but not defined|flag needs an argument|invalid (argument|value|boolean value) ).*");
+
+    /** Returns the words that precede the program. Each launcher replaces itself, so the process keeps its id. */
+    List<String> launcherOf(String daemon) {
+        if (!daemon.equals("etcd")) {
+            return List.of();
+        }
+        String script =
+                Templates.render("etcd.sh", Map.of("root", NodePaths.RUN.resolve("etcd"), "config", NodePaths.CONFIG));
+        String data = values.get("node") + "/etcd";
+        // As a slave, the namespace does not keep the volumes of deleted pods mounted.
+        return List.of("unshare", "--mount", "--propagation=slave", "/bin/sh", "-ec", script, "sh", data);
+    }
 
     /** Returns the program and its arguments. */
     List<String> of(String daemon) {

@@ -88,6 +88,7 @@ final class Daemon {
         String oomScore = Objects.requireNonNull(values.get("oomScore")).toString();
         List<String> words =
                 new ArrayList<>(List.of("/bin/sh", "-c", PREPARATIONS.getOrDefault(name, "") + WRAPPER, oomScore));
+        words.addAll(commands.launcherOf(name));
         words.addAll(commands.of(name));
         Map<String, String> environment = Map.of(
                 "PATH",

@@ -52,7 +52,7 @@ public final class HostChecks {
     private static final RefusalType KERNEL = type(
             "kubernetes-kernel",
             "The kernel cannot run Kubernetes",
-            "Boot Linux 5.13 or later with the overlay and br_netfilter modules, and the cpu, memory and pids cgroups.");
+            "Boot Linux 5.13 or later with seccomp, the overlay and br_netfilter modules, and the cpu, memory and pids cgroups.");
     private static final RefusalType PROGRAM = type(
             "kubernetes-program-missing",
             "A required program is missing",
@@ -160,8 +160,9 @@ public final class HostChecks {
     private void checkSystem() throws IOException {
         String user = System.getProperty("user.name");
         require(isRoot(), NOT_ROOT, "The agent runs as %s".formatted(user));
-        for (String program :
-                List.of("ip", "nft", "mount", "umount", "flock", "nsenter", "awk", "cmp", "find", "xargs")) {
+        for (String program : List.of(
+                "ip", "nft", "mount", "umount", "flock", "nsenter", "unshare", "setpriv", "awk", "cmp", "find",
+                "xargs")) {
             require(
                     HostPrograms.find(program).isPresent(),
                     PROGRAM,
@@ -182,6 +183,7 @@ public final class HostChecks {
                 modules.contains("/br_netfilter.ko") || Files.exists(Path.of("/proc/sys/net/bridge")),
                 KERNEL,
                 "The kernel lacks br_netfilter");
+        require(read("/proc/self/status").contains("Seccomp_filters"), KERNEL, "The kernel lacks seccomp filters");
         List<String> controllers =
                 List.of(read("/sys/fs/cgroup/cgroup.controllers").split("\\s"));
         for (String controller : List.of("cpu", "memory", "pids")) {

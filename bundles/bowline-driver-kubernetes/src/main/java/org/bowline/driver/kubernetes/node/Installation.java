@@ -31,6 +31,11 @@ final class Installation {
         return desired;
     }
 
+    /** Returns the images of the version that was last unpacked. */
+    SystemImages images() throws IOException {
+        return bundles.images(Objects.requireNonNull(desired).content());
+    }
+
     /** Returns whether the version that was last unpacked has been activated. */
     boolean isActive() {
         return active;

@@ -156,7 +156,7 @@ public final class LocalNode {
             credentials.update(spec); // the other nodes are waiting for the keys
         }
         Bundles.Programs programs = installation.unpack(spec);
-        NodeConfiguration files = NodeConfiguration.of(spec, paths, lan, programs.manifest(), registry);
+        NodeConfiguration files = NodeConfiguration.of(spec, paths, lan, installation.images(), registry);
         CommandLines commands = install(spec, programs, files);
         runtime.prepare();
         files.write(network.modules().installPlugins());
@@ -351,9 +351,13 @@ public final class LocalNode {
 
     /** Returns a page of a daemon's log; see {@link org.bowline.api.cluster.RoleDriver#logs}. */
     public LogPage logs(String name, int lines, String after) throws IOException {
+        if (name.equals("audit")) {
+            return new ApiAuditLog(paths.auditLog()).read(lines, after);
+        }
         if (!Components.ALL.contains(name)) {
             throw new RefusedException(
-                    Refusal.REQUEST_INVALID, "The component must be one of " + String.join(", ", Components.ALL));
+                    Refusal.REQUEST_INVALID,
+                    "The component must be audit, or one of " + String.join(", ", Components.ALL));
         }
         return daemons.get(name).supervisor().logs(lines, after, "");
     }

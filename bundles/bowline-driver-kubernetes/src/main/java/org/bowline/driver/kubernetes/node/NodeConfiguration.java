@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bowline.api.cluster.NodeRole;
-import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.driver.kubernetes.client.HostPrograms;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -29,13 +28,17 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
     private static final int CAP_SYS_RESOURCE = 24; // see capabilities(7)
     private static final int OOM_SCORE = -999; // the kubelet's default; pods are killed before daemons
 
+    // For the agent and the daemons. Each is half of the least memory that HostChecks asks for.
+    private static final String RESERVED_ON_CONTROL_PLANE = "{cpu: 250m, memory: 1Gi, pid: '2000'}";
+    private static final String RESERVED_ON_WORKER = "{cpu: 100m, memory: 512Mi, pid: '2000'}";
+
     /**
      * Returns the current configuration. Called in every round, because the inputs include the host's name servers and
      * MTU.
      *
      * @param registry the address of this host's registry
      */
-    static NodeConfiguration of(NodeSpec spec, NodePaths paths, Lan lan, KubernetesManifest manifest, String registry)
+    static NodeConfiguration of(NodeSpec spec, NodePaths paths, Lan lan, SystemImages images, String registry)
             throws IOException {
         boolean mayLowerOomScore = Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .anyMatch(line -> line.startsWith("CapEff:")
@@ -52,7 +55,7 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
                 "host",
                 spec.self().host(),
                 "hostLabel",
-                NodeSpec.HOST_LABEL));
+                NodeSpec.REGISTRATION_LABEL));
         values.putAll(Map.of(
                 "podRange",
                 spec.config().pods(),
@@ -62,7 +65,9 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
                 spec.config().dnsAddress()));
         values.putAll(Map.of(
                 "podSubnet", spec.config().podSubnet(spec.self()), "bridge", PodNetwork.BRIDGE, "mtu", lan.mtu()));
-        values.putAll(Map.of("pauseImage", manifest.pauseImage(), "registry", registry));
+        values.putAll(Map.of("pauseImage", images.pause(), "registry", registry));
+        values.put("auditLog", paths.auditLog());
+        values.put("systemReserved", spec.isControlPlane() ? RESERVED_ON_CONTROL_PLANE : RESERVED_ON_WORKER);
         values.put(
                 "leaderElection",
                 spec.nodes().stream()
@@ -89,7 +94,7 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
     }
 
     /**
-     * Writes the files that every node needs, if they are missing or differ.
+     * Writes the files that contain no keys, if they are missing or differ.
      *
      * @param plugins the names of the CNI plug-ins that follow the upstream ones
      */
@@ -98,6 +103,9 @@ record NodeConfiguration(Map<String, Object> values, Resolvers resolvers, String
         NodePaths.writeForDns(resolvers.corefile());
         NodePaths.writeConfig("containerd.toml", containerd);
         NodePaths.writeConfig("kubelet.yaml", kubelet);
+        for (String name : List.of("admission.yaml", "audit-policy.yaml")) {
+            NodePaths.writeConfig(name, Templates.render(name, values));
+        }
         NodePaths.writeConfig("registries/_default/hosts.toml", Templates.render("hosts.toml", values));
         Map<String, Object> network = new HashMap<>(values);
         network.put(

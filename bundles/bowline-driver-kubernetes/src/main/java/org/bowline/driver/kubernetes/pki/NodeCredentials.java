@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Pem;
@@ -32,7 +34,11 @@ public final class NodeCredentials {
     private final ControlPlaneClient controlPlane;
 
     /** A worker's request for its certificates. */
-    public record SigningRequest(String name, String address, byte[] publicKey) {}
+    public record SigningRequest(String name, String address, byte[] publicKey) {
+        public SigningRequest {
+            Objects.requireNonNull(SubjectPublicKeyInfo.getInstance(publicKey), "publicKey");
+        }
+    }
 
     public NodeCredentials(NodePaths paths, ControlPlaneClient controlPlane) {
         this.keysFile = new StateFile(paths.keys());
@@ -77,7 +83,7 @@ public final class NodeCredentials {
         if (Files.exists(marker) && Files.readString(marker).equals(subject)) {
             return;
         }
-        byte[] publicKey = publicKey();
+        byte[] publicKey = publicKey("node");
         ClusterKeys.NodeCertificates certificates;
         if (spec.isControlPlane()) {
             ClusterKeys keys = obtainKeys(spec);
@@ -96,14 +102,14 @@ public final class NodeCredentials {
     }
 
     /** Keeps an existing key, because running daemons reload their certificates and their key at different times. */
-    private static byte[] publicKey() throws IOException {
-        Path file = NodePaths.CONFIG.resolve("node.pub");
+    private static byte[] publicKey(String name) throws IOException {
+        Path file = NodePaths.CONFIG.resolve(name + ".pub");
         if (!Files.exists(file)) {
             KeyPair pair = CertificateAuthority.newKeyPair();
             NodePaths.writeConfig(
-                    "node.key", Pem.text(PRIVATE_KEY, pair.getPrivate().getEncoded()));
+                    name + ".key", Pem.text(PRIVATE_KEY, pair.getPrivate().getEncoded()));
             NodePaths.writeConfig(
-                    "node.pub", Pem.text(PUBLIC_KEY, pair.getPublic().getEncoded()));
+                    name + ".pub", Pem.text(PUBLIC_KEY, pair.getPublic().getEncoded()));
         }
         return Pem.read(file, PUBLIC_KEY);
     }
@@ -138,7 +144,7 @@ public final class NodeCredentials {
                 "etcd-ca.crt",
                 keys.etcdCa().pem(),
                 "etcd.crt",
-                keys.etcdCa().issue(publicKey, spec.self().name(), List.of(), etcdNames),
+                keys.etcdCa().issue(publicKey, spec.self().name(), List.of(), List.of()),
                 "front-proxy-ca.crt",
                 keys.frontProxyCa().pem(),
                 "front-proxy.crt",
@@ -153,6 +159,10 @@ public final class NodeCredentials {
         for (Map.Entry<String, String> file : files.entrySet()) {
             NodePaths.writeConfig(file.getKey(), file.getValue());
         }
+        // etcd must not have the node's key, which is also that of an administrator.
+        NodePaths.writeConfig(
+                "etcd-member.crt",
+                keys.etcdCa().issue(publicKey("etcd-member"), spec.self().name(), List.of(), etcdNames));
         for (String daemon : List.of("kube-controller-manager", "kube-scheduler")) {
             writeClient(
                     spec,

@@ -127,3 +127,63 @@ metadata: {name: reserved-host-ports.bowline.io}
 spec:
   policyName: reserved-host-ports.bowline.io
   validationActions: [Deny]
+---
+# What NodeRestriction would still allow the kubelet of a stolen host. An update of the status can change metadata too.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: kubelets.bowline.io}
+spec:
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [nodes, nodes/status]}
+  matchConditions:
+    - {name: host, expression: "request.userInfo.groups.exists(group, group.startsWith('bowline:host:'))"}
+  variables:
+    - {name: created, expression: "request.operation == 'CREATE'"}
+    - {name: host, expression: "object.metadata.?labels[?'bowline.io/host'].orValue('')"}
+  validations:
+    - expression: >-
+        ('bowline:host:' + variables.host) in request.userInfo.groups ||
+          (!variables.created && variables.host == oldObject.metadata.?labels[?'bowline.io/host'].orValue(''))
+      message: A kubelet must label its node with the id of its own host.
+    - expression: object.metadata.?labels[?'kubernetes.io/hostname'].orValue(object.metadata.name) == object.metadata.name
+      message: A kubelet must label its node with its own name.
+    - expression: >-
+        object.metadata.?finalizers.orValue([]) == (variables.created ? [] : oldObject.metadata.?finalizers.orValue([]))
+      message: A kubelet cannot change the finalizers of its node.
+    - expression: >-
+        object.metadata.?ownerReferences.orValue([]) ==
+          (variables.created ? [] : oldObject.metadata.?ownerReferences.orValue([]))
+      message: A kubelet cannot change the owners of its node.
+    - expression: >-
+        variables.created || object.?spec.?unschedulable.orValue(false) == oldObject.?spec.?unschedulable.orValue(false)
+      message: A kubelet cannot cordon or uncordon its node.
+    - expression: >-
+        object.metadata.?annotations[?'bowline.io/maintenance'] ==
+          (variables.created ? optional.none() : oldObject.metadata.?annotations[?'bowline.io/maintenance'])
+      message: A kubelet cannot begin or end the maintenance of its node.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: kubelets.bowline.io}
+spec:
+  policyName: kubelets.bowline.io
+  validationActions: [Deny]
+---
+# With the right labels, the mirror pod of a static pod would receive the traffic of any Service.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: mirror-pods.bowline.io}
+spec:
+  matchConstraints:
+    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+  validations:
+    - expression: "!request.userInfo.groups.exists(group, group.startsWith('bowline:host:'))"
+      message: A kubelet cannot create pods. Use a DaemonSet instead of a static pod.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: mirror-pods.bowline.io}
+spec:
+  policyName: mirror-pods.bowline.io
+  validationActions: [Deny]

@@ -27,6 +27,7 @@ class ComponentFlagsTest {
         "kubelet-flags, --root_dir=/data",
         "kubelet-flags, --node-ip=192.0.2.9",
         "etcd-flags, --data-dir=/data",
+        "kube-apiserver-flags, --audit-log-path=/dev/null",
         "etcd-flags, --force-new-cluster",
         "etcd-flags, --client-cert-auth=false",
         "kube-apiserver-flags, --etcd-prefix=/other"
@@ -35,5 +36,12 @@ class ComponentFlagsTest {
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> ComponentFlags.parse(Map.of(parameter, value)))
                 .withMessageContaining(parameter);
+    }
+
+    @Test
+    void theRetentionOfTheAuditLogCanBeChanged() throws RefusedException {
+        ComponentFlags flags = ComponentFlags.parse(Map.of("kube-apiserver-flags", "--audit-log-maxage=365"));
+
+        assertThat(flags.of("kube-apiserver")).containsExactly("--audit-log-maxage=365");
     }
 }

@@ -34,7 +34,8 @@ class CommandLinesApiIT {
         }
         programs =
                 new Bundles.Programs(new TestCluster().bundle, UpgradeRulesTest.bundle("1.34.3", "3.5.9"), directory);
-        Stream.of("name", "node", "config", "cluster", "hostLabel", "host").forEach(name -> values.put(name, "x"));
+        Stream.of("name", "node", "config", "cluster", "hostLabel", "auditLog", "host")
+                .forEach(name -> values.put(name, "x"));
         values.putAll(Map.of(
                 "address", "192.0.2.1", "peerUrl", "https://10.244.0.1:2380", "oomScore", 0, "nodeGracePeriod", "50s"));
         values.putAll(Map.of("serviceRange", "10.96.0.0/16", "podRange", "10.244.0.0/16", "leaderElection", true));

@@ -54,7 +54,8 @@ class HostChecksTest {
                 Map.of("pod-range", "10.244.0.0/16", "service-range", "10.96.0.0/16"),
                 false);
 
-        List<Reason> missing = new HostChecks(planned, new Bundles(store, new NodePaths(data.resolve("kubernetes"))))
+        List<Reason> missing = new HostChecks(
+                        planned, new Bundles(store, archive -> List.of(), new NodePaths(data.resolve("kubernetes"))))
                 .run(Optional.empty(), Optional.empty())
                 .missing();
 
