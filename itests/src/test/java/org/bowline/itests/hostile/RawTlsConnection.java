@@ -91,8 +91,13 @@ final class RawTlsConnection implements AutoCloseable {
     /** Sends a {@code pair/1} message and returns the response. */
     JsonNode ask(Object envelope) throws IOException {
         send(Json.MAPPER.writeValueAsBytes(envelope));
+        return Json.MAPPER.readTree(receive());
+    }
+
+    /** Reads bytes that have a length prefix. */
+    byte[] receive() throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        return Json.MAPPER.readTree(in.readNBytes(in.readInt()));
+        return in.readNBytes(in.readInt());
     }
 
     /** Reads until the connection closes. The future completes with the {@link System#nanoTime} at which it closed. */

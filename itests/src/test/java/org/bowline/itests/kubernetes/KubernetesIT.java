@@ -105,7 +105,9 @@ class KubernetesIT extends KubernetesScenario {
 
     @Test
     @Order(4)
-    void secretsAreEncryptedInEtcd() throws IOException {
+    void theCisAssessmentIsTrueAndSecretsAreEncryptedInEtcd() throws IOException {
+        CisAssessment.verify(site, edge(2));
+
         kubectl("create secret generic password --from-literal=value=text-of-the-secret");
         kubectl("create configmap control --from-literal=value=text-of-the-config-map");
 
