@@ -75,7 +75,7 @@ export function DeployDialog({
   );
   const versions = [source, ...page.packages]
     .filter((one) => one.name === source.name)
-    .map((one) => [one.id, `${one.version} (${one.signature.text})`]);
+    .map((one) => [one.id, `${one.version} (${one.signature.text}; uploaded by ${one.addedBy})`]);
   const state = form && { form, edits, setEdits, generate, setGenerate };
   const toggleEditor = () => {
     setEditor(!asYaml);

@@ -63,9 +63,10 @@ export function PackagesCard({ page, loaded, failed }: { page: Context; loaded: 
                 <td data-label="Signature">
                   <Chip tone={tone} text={text} />{' '}
                   {one.signature.status !== 'unsigned' && <small>{one.signature.text}</small>}
+                  {one.signature.fix && <small>{sentence(one.signature.fix)}</small>}
                 </td>
                 <td data-label="Size">
-                  {bytes(one.bytes)} <small>Added {dateTime(one.addedAt)}</small>
+                  {bytes(one.bytes)} <small>{`Added ${dateTime(one.addedAt)} by ${one.addedBy}`}</small>
                 </td>
                 <td>
                   <span style={ROW}>
@@ -190,6 +191,7 @@ function UploadDialog({ page, files, onClose }: { page: Context; files: File[]; 
             Added {added.name} {added.version}
           </strong>
           <p>{sentence(added.signature.text)}</p>
+          {added.signature.fix && <p class="fix">{sentence(added.signature.fix)}</p>}
         </Notice>
       )}
     </Dialog>

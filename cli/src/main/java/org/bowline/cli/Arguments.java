@@ -42,8 +42,8 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             Commands for releases (only deploy needs an agent):
               keygen    Generate a publisher's key pair
               release   Build an unsigned release
-              sign      Sign a release or an application package
-              show      Show and verify a release or an application package
+              sign      Sign a release, an application package, a Kubernetes bundle or a provider
+              show      Show and verify any of these files
               deploy    Build, sign, upload and roll out a release
 
             Exit codes: 0 success, 1 internal error, 2 usage error, 3 not allowed, 4 not found,

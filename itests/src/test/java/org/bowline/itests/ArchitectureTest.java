@@ -28,11 +28,10 @@ import org.junit.jupiter.api.Test;
 /** Checks the architecture rules against the built OSGi bundles. */
 class ArchitectureTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final int MAX_FILE_LINES = 400;
 
     /** Matches a package exported by bowline-api or by a module itself. The capturing group names the owning module. */
     private static final Pattern API = Pattern.compile("org\\.bowline\\.(?:api\\.(\\w+).*|(\\w+)(?:\\.\\w+)?\\.api)");
-
-    private static final int MAX_FILE_LINES = 400;
 
     /** The layer of each module. A module may call only modules in lower layers. */
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
@@ -70,6 +69,7 @@ class ArchitectureTest {
     private static final Map<String, String> ALLOWED = Map.of(
             "content -> pairing", "LinkParticipant: pairing asks the modules what data a joining host has",
             "content -> settings", "SettingsForm: the transfer limit is a setting",
+            "cluster -> settings", "Settings: a site can forbid unsigned providers",
             "update -> settings", "SettingsForm: the allowed publishers are a setting",
             "pairing -> cluster", "Cluster: the host table shows which hosts are in use, and their roles",
             "pairing -> content", "ContentReport: the host table shows each host's sync state",

@@ -182,6 +182,7 @@ class RemoteShellSlowIT {
         laptop.json(5, "alpha", "cluster:upgrade web.tar -y");
         laptop.json(5, "alpha", "cluster:rollback -y");
         laptop.json(2, "alpha", "cluster:configure colour=red -y");
+        checkTrustInASignedProvider();
 
         laptop.on(4, "alpha", "volume:delete", "missing", "--confirm", "shop/data");
         assertThat(laptop.on(5, "alpha", "kubernetes:status").errors()).contains("no Kubernetes cluster");
@@ -192,6 +193,38 @@ class RemoteShellSlowIT {
         assertThat(sameAsRest("volume:snapshots", "/volumes/snapshots").path("items"))
                 .isEmpty();
         laptop.json(0, "alpha", "cluster:delete --wait 300 -y");
+    }
+
+    private void checkTrustInASignedProvider() throws Exception {
+        laptop.install("system/com/fasterxml/jackson/core");
+        laptop.run(0, "", "keygen", "acme");
+        laptop.run(0, "", "sign", "--key", "acme.key", "web.tar");
+        String digest = alpha.rest()
+                .upload(files.resolve("web.tar"), "web.tar")
+                .path("digest")
+                .asText();
+        laptop.json(0, "alpha", "content:sync --wait 300");
+        assertThat(laptop.on(5, "alpha", "cluster:upgrade", "web.tar", "-y").errors())
+                .contains("revision 1", "revision 2");
+        assertThat(laptop.on(5, "alpha", "cluster:upgrade", digest, "-y").errors())
+                .contains("--accept", "etc/publishers/providers");
+        Map<String, ?> upgrade = Map.of("content", digest, "workersFirst", false);
+        assertThat(alpha.rest()
+                        .send("POST", "/cluster/upgrade", Rest.json(upgrade))
+                        .refusal())
+                .isEqualTo("consent-required");
+        laptop.json(0, "alpha", "site:config-set bowline.publishers requireSignature=true -y");
+        assertThat(alpha.rest()
+                        .send("POST", "/cluster/upgrade?accept=unsigned", Rest.json(upgrade))
+                        .refusal())
+                .isEqualTo("signature-required");
+
+        Path keys = Files.createDirectories(alpha.base().resolve("etc/publishers/providers"));
+        Files.copy(files.resolve("acme.pem"), keys.resolve("acme.pem"));
+
+        assertThat(laptop.on(0, "alpha", "cluster:upgrade", digest, "--wait", "300", "-y")
+                        .output())
+                .contains("Signed by acme", "Uploaded by: script");
     }
 
     @Test
@@ -235,8 +268,6 @@ class RemoteShellSlowIT {
     @Test
     @Order(10)
     void aPluginIsDeployedWithAKeyStoredOnTheClient() throws Exception {
-        laptop.install("system/com/fasterxml/jackson/core");
-        laptop.run(0, "", "keygen", "acme");
         String[] deploy = {"deploy", "--key", "acme.key", "-y", System.getProperty("bowline.plugin")};
         assertThat(laptop.on(5, "alpha", deploy).errors()).contains("publisher");
         Path publishers = Files.createDirectories(alpha.base().resolve("etc/publishers"));

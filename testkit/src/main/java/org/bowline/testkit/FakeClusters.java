@@ -139,7 +139,7 @@ public final class FakeClusters implements Clusters {
     }
 
     @Override
-    public Plan plan(ClusterChange change) {
+    public Plan plan(ClusterChange change, Actor actor) {
         Plan.Builder plan = Plan.titled("Change the cluster").stays("All hosts stay linked.");
         named(change).forEach((host, what) -> plan.change(nameOf(host), what));
         if (change instanceof ClusterChange.Remove) {

@@ -21,12 +21,8 @@ public final class ApplicationSettings implements SettingsForm {
     @ObjectClassDefinition(
             id = PID,
             name = "Applications",
-            description = "Which applications may be installed, and how many old versions are kept.")
+            description = "How many old versions of an application are kept.")
     public @interface Config {
-        @AttributeDefinition(
-                name = "Require a signature",
-                description = "Install only packages that a trusted publisher has signed.")
-        boolean requireSignature() default false;
 
         @AttributeDefinition(
                 name = "Previous versions to keep",
@@ -44,15 +40,13 @@ public final class ApplicationSettings implements SettingsForm {
 
     /**
      * The current values. They are read from the group's state, because Configuration Admin may briefly supply the
-     * defaults, which would accept an unsigned package or remove a version too early.
+     * defaults, which would remove a version too early.
      */
-    public record Policy(boolean requireSignature, int keepVersions) {
+    public record Policy(int keepVersions) {
         public static Policy read(Settings settings) throws RefusedException {
             Map<String, List<String>> values = settings.effective(PID);
-            return new Policy(
-                    Objects.requireNonNull(values.get("requireSignature")).contains("true"),
-                    Integer.parseInt(
-                            Objects.requireNonNull(values.get("keepVersions")).get(0)));
+            return new Policy(Integer.parseInt(
+                    Objects.requireNonNull(values.get("keepVersions")).get(0)));
         }
     }
 }

@@ -79,7 +79,7 @@ public final class Fixtures {
                 "1.0.0",
                 action == Action.UNINSTALL ? null : digest(base),
                 null,
-                false,
+                List.of(),
                 base,
                 base,
                 0,

@@ -31,8 +31,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.group.Member;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.plan.Approval;
-import org.bowline.api.update.Updates;
-import org.bowline.api.update.UpdatesView;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Releases;
@@ -57,6 +55,7 @@ import org.bowline.base.json.Json;
 import org.bowline.base.operation.OperationRunner;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.NetworkOffer;
@@ -91,7 +90,6 @@ public abstract class ModuleFixture {
     protected final List<Volumes.SavedData> saved = new CopyOnWriteArrayList<>();
     protected volatile Optional<String> replacement = Optional.empty();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
-    final List<UpdatesView.Publisher> publishers = new CopyOnWriteArrayList<>();
     protected final List<Node> otherNodes = new CopyOnWriteArrayList<>();
     volatile boolean stale;
     protected volatile String clusterId = "cluster";
@@ -146,18 +144,7 @@ public abstract class ModuleFixture {
         kubernetes = access(new Node("a", identity.id(), "a", "192.0.2.1", false, true, true));
         operations = new ApplicationOperations(group, presence, kubernetes, audit);
         slice = new ApplicationSlice(group, kubernetes, operations);
-        Updates updates = TestServices.proxy(
-                Updates.class,
-                (proxy, method, arguments) -> new UpdatesView(
-                        Map.of(),
-                        List.of(),
-                        Optional.empty(),
-                        List.copyOf(publishers),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of()));
-        packages = new Packages(content, updates, host);
+        packages = new Packages(content, settings, host);
         releases = new Releases(kubernetes);
         monitor = new StatusMonitor(kubernetes, group, slice, operations, releases, data);
         logs = new PodLogs(kubernetes, releases);
@@ -173,7 +160,6 @@ public abstract class ModuleFixture {
                 releases,
                 new ImageCheck(content, content.catalog(), presence),
                 monitor,
-                settings,
                 new DataCheck(data, origins));
         applications = new Applications(kubernetes, slice, operations, group, packages, releases, planner, audit);
         MemoryVolumes excluding = new MemoryVolumes(this); // until a test binds its own
@@ -215,18 +201,14 @@ public abstract class ModuleFixture {
     }
 
     protected void configure(boolean requireSignature, int keepVersions) {
-        settings.put(
-                ApplicationSettings.PID,
-                Map.of(
-                        "requireSignature",
-                        List.of(String.valueOf(requireSignature)),
-                        "keepVersions",
-                        List.of(String.valueOf(keepVersions))));
+        settings.put(TrustRule.SETTING, Map.of("requireSignature", List.of(String.valueOf(requireSignature))));
+        settings.put(ApplicationSettings.PID, Map.of("keepVersions", List.of(String.valueOf(keepVersions))));
     }
 
+    /** Selects the last upload of a version by its id, because many tests upload their own variant. */
     DeployRequest request(String version, String values, int timeoutSeconds) {
         return new DeployRequest(
-                "shop:" + version,
+                content.lastUpload(version),
                 Optional.empty(),
                 Optional.of(shop.namespace()),
                 Optional.of(values),
@@ -252,7 +234,8 @@ public abstract class ModuleFixture {
     }
 
     protected String start(Applications.Proposal proposal) throws IOException {
-        return proposal.start(Approval.ANY).operation();
+        return proposal.start(Approval.accepting("unsigned,signer-change,privileges"))
+                .operation();
     }
 
     protected void complete(Applications.Proposal proposal) throws IOException {

@@ -25,6 +25,7 @@ import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.HistoryEntry;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.Phase;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.kubernetes.TestApiServer;
@@ -159,7 +160,7 @@ class OperationsApiIT extends ModuleFixture {
 
         refusal(Refusal.NOT_FOUND, () -> start(rollback(true)));
         configure(true, 3);
-        refusal(ApplicationRefusals.UNTRUSTED, () -> start(rollback(false)));
+        refusal(TrustRule.SIGNATURE_REQUIRED, () -> start(rollback(false)));
     }
 
     @Test

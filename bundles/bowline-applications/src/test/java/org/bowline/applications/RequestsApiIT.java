@@ -25,6 +25,7 @@ import org.bowline.applications.operation.Cleanup;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.status.ApplicationReports;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.testkit.TestServices;
@@ -69,7 +70,7 @@ class RequestsApiIT extends ModuleFixture {
     void anUnsignedChartIsNotEvenRenderedIfSignaturesAreRequired() {
         configure(true, 3);
 
-        refusal(ApplicationRefusals.UNTRUSTED, () -> install("mode: leaking").plan());
+        refusal(TrustRule.SIGNATURE_REQUIRED, () -> install("mode: leaking").plan());
     }
 
     @Test

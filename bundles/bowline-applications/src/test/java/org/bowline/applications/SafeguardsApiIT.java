@@ -9,22 +9,22 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.Refusal;
-import org.bowline.api.update.UpdatesView;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.Task;
 import org.bowline.base.operation.Run;
-import org.bowline.base.release.PublisherKey;
+import org.bowline.base.trust.CodeKind;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.testkit.TestPublisher;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
@@ -44,14 +44,16 @@ class SafeguardsApiIT extends ModuleFixture {
         super(SERVER);
     }
 
-    private void uploadSignedPackageAndAnotherImage() throws IOException, GeneralSecurityException {
-        KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        PublisherKey key = new PublisherKey(pair.getPublic());
-        Files.writeString(
-                Files.createDirectories(host.etc().resolve("publishers")).resolve("acme.pem"), key.pem());
-        publishers.add(new UpdatesView.Publisher("acme", key.id()));
-        content.addSignedPackage("1.0.0", Fixtures.digest(1), pair);
+    /** Returns the publisher's key file. */
+    private Path uploadSignedPackageAndAnotherImage() throws IOException {
+        TestPublisher acme = new TestPublisher("acme");
+        content.addSignedPackage("1.0.0", Fixtures.digest(1), acme);
         content.addImage(Fixtures.digest(2));
+        return acme.install(host.etc(), CodeKind.APPLICATION);
+    }
+
+    private static List<String> consents(Applications.Proposal proposal) throws IOException {
+        return proposal.plan().consents().stream().map(Plan.Consent::name).toList();
     }
 
     private String reclaimPolicy(Volume volume) {
@@ -112,23 +114,43 @@ class SafeguardsApiIT extends ModuleFixture {
     }
 
     @Test
+    void anUnsignedPackageReplacesASignedOneOnlyWithConsent() throws Exception {
+        uploadSignedPackageAndAnotherImage();
+        install("").start(Approval.ANY);
+        assertThat(finish(steps)).isEmpty();
+
+        assertThat(consents(upgrade(""))).containsExactly(TrustRule.UNSIGNED, TrustRule.SIGNER_CHANGE);
+        refusal(Approval.CONSENT_REQUIRED, () -> upgrade("").start(Approval.accepting(TrustRule.UNSIGNED)));
+        complete(upgrade(""));
+        assertThat(consents(upgrade("text: other")))
+                .as("the same code with other values")
+                .isEmpty();
+
+        content.addImage(Fixtures.digest(3));
+        assertThat(consents(upgrade(""))).as("another image with the same tag").containsExactly(TrustRule.UNSIGNED);
+    }
+
+    @Test
     void anImageOutsideTheSignatureMakesTheRevisionUnsigned() throws Exception {
         uploadSignedPackageAndAnotherImage();
         configure(true, 3);
-        refusal(ApplicationRefusals.UNTRUSTED, () -> start(install(UNSIGNED_IMAGE)));
+        refusal(TrustRule.SIGNATURE_REQUIRED, () -> start(install(UNSIGNED_IMAGE)));
 
         configure(false, 3);
-        assertThat(install(UNSIGNED_IMAGE).plan().warnings()).anyMatch(text -> text.contains(TestContent.IMAGE));
+        assertThat(install(UNSIGNED_IMAGE).plan().consents())
+                .singleElement()
+                .asString()
+                .contains(TrustRule.UNSIGNED, TestContent.IMAGE);
         complete(install(UNSIGNED_IMAGE));
         complete(upgrade(""));
 
         configure(true, 3);
-        refusal(ApplicationRefusals.UNTRUSTED, () -> start(rollback(false)));
+        refusal(TrustRule.SIGNATURE_REQUIRED, () -> start(rollback(false)));
     }
 
     @Test
     void aRollbackNeedsACurrentCacheAndAPublisherThatIsStillTrusted() throws Exception {
-        uploadSignedPackageAndAnotherImage();
+        Path key = uploadSignedPackageAndAnotherImage();
         complete(install(""));
         complete(upgrade(""));
         configure(true, 3);
@@ -138,8 +160,8 @@ class SafeguardsApiIT extends ModuleFixture {
         refusal(Refusal.STARTING, () -> start(rollback(false)));
 
         stale = false;
-        publishers.clear();
-        refusal(ApplicationRefusals.UNTRUSTED, () -> start(rollback(false)));
+        Files.delete(key);
+        refusal(TrustRule.SIGNATURE_REQUIRED, () -> start(rollback(false)));
     }
 
     @Test

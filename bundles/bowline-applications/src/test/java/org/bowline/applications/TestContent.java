@@ -4,9 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.Signature;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +26,8 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Envelope;
-import org.bowline.base.release.PublisherKey;
 import org.bowline.testkit.TestImages;
+import org.bowline.testkit.TestPublisher;
 import org.bowline.testkit.TestServices;
 import org.bowline.testkit.TestTar;
 
@@ -111,6 +108,7 @@ public final class TestContent implements Images {
 
     public final Map<HostId, Map<Digest, HostContentStatus>> statusByHost = new ConcurrentHashMap<>();
 
+    private final Map<String, String> lastUploads = new ConcurrentHashMap<>(); // package ids by version
     private final Map<Digest, byte[]> blobs = new ConcurrentHashMap<>();
     private final List<CatalogItem> archives = new CopyOnWriteArrayList<>();
 
@@ -144,24 +142,12 @@ public final class TestContent implements Images {
     }
 
     /** Adds a package whose signature covers the chart and one digest of its image. */
-    void addSignedPackage(String version, Digest image, KeyPair key) throws IOException {
+    void addSignedPackage(String version, Digest image, TestPublisher publisher) throws IOException {
         var images = List.of(new ApplicationManifest.PackedImage(IMAGE, image));
         addPackage(
                 version,
                 new TestTar(),
-                chart -> sign(new ApplicationManifest("shop", version, chart, images).toEnvelope(), key));
-    }
-
-    private static Envelope sign(Envelope envelope, KeyPair key) throws IOException {
-        try {
-            Signature signer = Signature.getInstance("Ed25519");
-            signer.initSign(key.getPrivate());
-            signer.update(envelope.toSign());
-            var signature = new Envelope.Signature(new PublisherKey(key.getPublic()).id(), signer.sign());
-            return new Envelope(envelope.payloadType(), envelope.payload(), List.of(signature));
-        } catch (GeneralSecurityException e) {
-            throw new IOException("Cannot sign the package", e);
-        }
+                chart -> publisher.sign(new ApplicationManifest("shop", version, chart, images).toEnvelope()));
     }
 
     private interface EnvelopeFactory {
@@ -187,7 +173,13 @@ public final class TestContent implements Images {
         Digest id = blob(Json.bytes(
                 Map.of("artifactType", ApplicationManifest.TYPE, "layers", List.of(descriptor("", envelope)))));
         add("shop-" + version + ".tar", artifact(chart), artifact(id));
+        lastUploads.put(version, id.value());
         return id;
+    }
+
+    /** Returns the source that selects the last package with this version. */
+    String lastUpload(String version) {
+        return lastUploads.getOrDefault(version, "shop:" + version);
     }
 
     private static Image artifact(Digest digest) {

@@ -45,7 +45,7 @@ record BackupManifest(
 
     private static final String NAME = "/(?!\\.\\.?(/|$))[^/\\p{Cntrl}]+";
     private static final Pattern ALLOWED = Pattern.compile(
-            "backup\\.json|etc/bowline\\.yaml|etc/(publishers|tls)%1$s|data(%1$s){2,30}".formatted(NAME));
+            "backup\\.json|etc/bowline\\.yaml|etc/publishers(%1$s){1,2}|etc/tls%1$s|data(%1$s){2,30}".formatted(NAME));
     private static final int MAX_GAPS = 20; // the manifest has a size limit
     private static final int MAX_ENDPOINTS = 32; // a restore tries to connect to each one
 

@@ -68,7 +68,7 @@ class BackupsTest {
                 "data/identity/renew",
                 "data/store/refs/abcd",
                 "data/store/tmp/x",
-                "etc/publishers/my key.pem",
+                "etc/publishers/applications/my key.pem",
                 "etc/bowline.yaml",
                 "etc/config.properties")) {
             old.write(path, path);
@@ -114,7 +114,7 @@ class BackupsTest {
                         "etc/bowline.yaml.restored",
                         CHUNK,
                         "data/store/refs/abcd",
-                        "etc/publishers/my key.pem");
+                        "etc/publishers/applications/my key.pem");
         assertThat(fresh.base.resolve("data/staged/files/data/store/refs/abcd")).hasContent("data/store/refs/abcd");
         assertThat(fresh.base.resolve("data/staged/clear")).hasContent("data/identity\ndata/ui");
         assertThat(fresh.base.resolve("data/staged/ready")).exists();

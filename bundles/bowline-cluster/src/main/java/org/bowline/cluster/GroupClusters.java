@@ -58,6 +58,7 @@ import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.ClusterChangePlanner;
 import org.bowline.cluster.plan.ClusterChangePlanner.Draft;
+import org.bowline.cluster.plan.ProviderTrust;
 import org.bowline.cluster.query.NodeQueries;
 import org.bowline.cluster.state.ClusterSlices;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
@@ -101,6 +102,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private final Group group;
     private final Presence presence;
     private final Catalog catalog;
+    private final ProviderTrust trust;
     private final AtomicBoolean historyStale = new AtomicBoolean(true); // true if the history needs updating
     private final Audit audit;
     private final Supplier<List<HostRow>> hosts;
@@ -125,6 +127,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             @Reference Peers peers,
             @Reference Presence presence,
             @Reference Catalog catalog,
+            @Reference ProviderTrust trust,
             @Reference Pairing pairing,
             @Reference Audit audit)
             throws IOException {
@@ -135,6 +138,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
                 peers,
                 presence,
                 catalog,
+                trust,
                 pairing::hosts,
                 audit,
                 System::nanoTime);
@@ -153,6 +157,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             Peers peers,
             Presence presence,
             Catalog catalog,
+            ProviderTrust trust,
             Supplier<List<HostRow>> hosts,
             Audit audit,
             LongSupplier nanos)
@@ -160,6 +165,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         this.group = group;
         this.presence = presence;
         this.catalog = catalog;
+        this.trust = trust;
         this.audit = audit;
         this.hosts = hosts;
         Files.createDirectories(folder);
@@ -235,8 +241,9 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     @Override
-    public Plan plan(ClusterChange change) throws IOException {
-        return draft(slices.snapshot(), change).plan();
+    public Plan plan(ClusterChange change, Actor actor) throws IOException {
+        Snapshot snapshot = slices.snapshot();
+        return trust.review(snapshot, draft(snapshot, change), actor);
     }
 
     private Draft draft(Snapshot snapshot, ClusterChange change) throws IOException {
@@ -263,7 +270,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             Snapshot snapshot = slices.snapshot();
             guard.check(view(snapshot));
             Draft draft = draft(snapshot, change);
-            approval.check(draft.plan());
+            approval.check(trust.review(snapshot, draft, actor));
             return writer.commit(draft.next().orElseThrow(), draft.leaving(), draft.preconditions(), actor);
         });
         audit.call(actor, action, subject(change), work, next -> detail(change, next));

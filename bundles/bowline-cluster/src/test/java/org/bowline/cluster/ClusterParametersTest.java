@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.cluster.Fleet.refused;
 import static org.bowline.cluster.Fleet.soon;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,6 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
 import org.bowline.api.content.Digest;
-import org.bowline.api.group.Commit;
 import org.bowline.api.plan.Plan;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,9 +31,7 @@ class ClusterParametersTest extends FiveHosts {
     @BeforeEach
     void offerParameters() throws IOException {
         a.driver.parameters = PARAMETERS;
-        a.group.commit(Commit.of(
-                TestAgent.ADMIN,
-                a.group.slice("content", JsonNode.class).put(CONTENT.value(), TextNode.valueOf("listed"))));
+        fleet.catalog.add(CONTENT, new byte[0], TestAgent.ADMIN, a);
     }
 
     private ClusterChange create(String workers, Map<String, String> parameters) {

@@ -24,9 +24,12 @@ import org.bowline.api.identity.HostId;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.MemoryPresence;
+import org.bowline.testkit.MemorySettings;
 
 /** A group of linked hosts, with the first as the leader. */
 final class Fleet implements Closeable {
+    final TestCatalog catalog = new TestCatalog();
+    final MemorySettings settings = new MemorySettings();
     final LoopbackNetwork network = new LoopbackNetwork();
     final MemoryGroup.World world = new MemoryGroup.World();
     final MemoryPresence.Board board = new MemoryPresence.Board();

@@ -23,7 +23,10 @@ import org.bowline.api.pairing.HostRow.Cell;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.api.peers.ProtocolHandler;
+import org.bowline.api.plan.Approval;
 import org.bowline.api.transport.Channel;
+import org.bowline.base.trust.TrustRule;
+import org.bowline.cluster.plan.ProviderTrust;
 import org.bowline.cluster.query.NodeQueryHandler;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryAudit;
@@ -45,7 +48,7 @@ final class TestAgent implements Closeable {
     final MemoryAudit audit = new MemoryAudit(identity.id());
     final Map<HostId, Cell> content = new ConcurrentHashMap<>();
     private final Fleet fleet;
-    private final TestHost host;
+    final TestHost host;
     private final MemoryPresence presence;
     private final LoopbackPeers peers;
     private GroupClusters clusters;
@@ -71,13 +74,16 @@ final class TestAgent implements Closeable {
 
     /** Starts the module. If it was stopped earlier, it reloads its state from disk. */
     void start() throws IOException {
+        ProviderTrust trust = new ProviderTrust(host, fleet.catalog, fleet.catalog.store);
+        trust.bindSettings(fleet.settings);
         clusters = new GroupClusters(
                 host.data().resolve("cluster"),
                 Duration.ofSeconds(60),
                 group,
                 peers,
                 presence,
-                new EmptyCatalog(),
+                fleet.catalog,
+                trust,
                 this::rows,
                 audit,
                 fleet::nanos);
@@ -155,7 +161,7 @@ final class TestAgent implements Closeable {
     }
 
     void change(ClusterChange change) throws IOException {
-        clusters.change(change, ADMIN);
+        clusters.change(change, Approval.accepting(TrustRule.UNSIGNED), ADMIN, view -> {});
     }
 
     void create(Map<HostId, NodeRole> nodes) throws IOException {

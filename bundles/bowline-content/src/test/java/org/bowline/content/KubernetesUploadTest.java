@@ -19,8 +19,11 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.content.Uploads;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.kubernetes.KubernetesManifest;
+import org.bowline.base.trust.CodeKind;
+import org.bowline.base.trust.SignedArchive;
 import org.bowline.content.image.StoredImages;
 import org.bowline.testkit.TestImages;
+import org.bowline.testkit.TestPublisher;
 import org.junit.jupiter.api.Test;
 
 /** A Kubernetes bundle is checked on upload, and its images are indexed. */
@@ -67,6 +70,17 @@ class KubernetesUploadTest extends ContentSiteFixture {
         assertThat(compressed.kind()).isEqualTo(Kind.KUBERNETES);
         assertThat(upload(tar).digest()).isEqualTo(compressed.digest());
         assertThat(new StoredImages(a.store, a.contentSlice).find(DNS)).isPresent();
+    }
+
+    @Test
+    void aSignedBundleKeepsItsSignatureAndItsImages() throws IOException {
+        byte[] signed = new TestPublisher("acme").sign(TestImages.tar(bundle("amd64")), CodeKind.KUBERNETES);
+
+        CatalogItem item = upload(TestImages.gzip(signed));
+
+        assertThat(item.kind()).isEqualTo(Kind.KUBERNETES);
+        assertThat(item.images()).hasSize(2);
+        assertThat(SignedArchive.envelope(() -> a.store.open(item.digest(), 0))).isPresent();
     }
 
     @Test

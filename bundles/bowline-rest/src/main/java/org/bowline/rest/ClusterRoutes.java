@@ -259,7 +259,7 @@ public final class ClusterRoutes implements Routes, EventSource {
         Clusters.Guard roleCheck = view -> ClusterRoles.require(exchange.role(), change, view);
         roleCheck.check(clusters.view());
         if (exchange.dryRun()) {
-            exchange.respond(clusters.plan(change));
+            exchange.respond(clusters.plan(change, exchange.actor()));
             return;
         }
         Optional<String> before = clusters.view().cluster().map(ClusterView.Details::id);

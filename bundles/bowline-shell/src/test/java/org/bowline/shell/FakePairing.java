@@ -32,6 +32,7 @@ public final class FakePairing implements Pairing {
     public static final HostId OTHER = new HostId("b".repeat(HostId.LENGTH));
 
     public final List<String> acts = new ArrayList<>();
+    public final List<String> consents = new ArrayList<>();
     public volatile boolean leading;
     public volatile List<HostRow> rows = List.of(row(SELF, "alpha", true, true));
     public volatile List<LinkPreview.Check> checks =
@@ -229,6 +230,7 @@ public final class FakePairing implements Pairing {
         Plan.Builder plan = Plan.titled(action.name())
                 .change(name, "Is notified of " + action + ".")
                 .stays("All content.");
+        consents.forEach(consent -> plan.consent(consent, "A risk"));
         refusal(action, host).ifPresent(plan::refuse);
         return plan.build();
     }

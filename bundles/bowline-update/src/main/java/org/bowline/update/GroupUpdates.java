@@ -285,6 +285,13 @@ public final class GroupUpdates implements Updates, HealthCheck {
         if (catalog.item(release).isEmpty()) {
             throw new RefusedException(Refusal.CONTENT_UNKNOWN, "Content " + release + " is not in the catalog");
         }
+        // The plan compares the signers, and installing a new publisher's key has just emptied the cache.
+        for (Digest installed :
+                commands.slice().snapshot().desiredReleases().releases().toList()) {
+            if (verifier.looksLikeRelease(installed)) {
+                verifier.verify(installed);
+            }
+        }
         return verifier.verify(release);
     }
 

@@ -2,6 +2,7 @@ package org.bowline.update;
 
 import java.util.List;
 import org.bowline.api.settings.SettingsForm;
+import org.bowline.base.trust.TrustRule;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
@@ -9,14 +10,14 @@ import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
 /**
- * The {@code bowline.publishers} setting, which restricts which of the installed publisher keys the group trusts.
- * Releases are verified again whenever the setting changes. Thread-safe.
+ * The {@code bowline.publishers} setting, which restricts which of the installed publisher keys the group trusts, and
+ * can forbid unsigned code. Releases are verified again whenever the setting changes. Thread-safe.
  */
 @Component(
         service = {PublisherAllowList.class, SettingsForm.class},
         configurationPid = PublisherAllowList.PID)
 public final class PublisherAllowList implements SettingsForm {
-    static final String PID = "bowline.publishers";
+    static final String PID = TrustRule.SETTING;
 
     /** The fields of the setting. */
     @ObjectClassDefinition(
@@ -27,9 +28,15 @@ public final class PublisherAllowList implements SettingsForm {
     public @interface Config {
         @AttributeDefinition(
                 name = "Keys",
-                description = "The IDs of the trusted keys, or their first 12 digits, as shown on the Updates page."
+                description = "The IDs of the trusted keys, or their first 12 digits, as printed by bowline show."
                         + " Leave empty to trust all installed keys.")
         String[] keys() default {};
+
+        @AttributeDefinition(
+                name = "Require a signature",
+                description = "Refuses Kubernetes bundles, providers and applications that no trusted publisher has"
+                        + " signed. What is already running is not stopped. Releases always need a signature.")
+        boolean requireSignature() default false;
     }
 
     private volatile List<String> keys = List.of();

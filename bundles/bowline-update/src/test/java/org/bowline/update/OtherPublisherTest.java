@@ -1,6 +1,7 @@
 package org.bowline.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.bowline.update.Fleet.ADMIN;
 import static org.bowline.update.Fleet.refused;
@@ -8,10 +9,15 @@ import static org.bowline.update.Fleet.refused;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
 import org.bowline.api.update.RolloutView.State;
+import org.bowline.base.trust.TrustRule;
+import org.bowline.testkit.PlanLines;
 import org.bowline.update.release.ReleaseBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherPublisherTest {
     private static final String UNTRUSTED =
             "Roll out bowline-content again from a trusted publisher, because release bowline 0.1.1 is no longer"
-                    + " trusted: Signed with ";
+                    + " trusted: Signed by the key %.12s, which this host does not trust for releases";
 
     @TempDir
     Path base;
@@ -65,10 +71,37 @@ class OtherPublisherTest {
                         Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(without, 0, ADMIN))
                 .detail();
 
-        assertThat(reason).isEqualTo(UNTRUSTED + fleet.publisher.id());
+        assertThat(reason).isEqualTo(UNTRUSTED.formatted(fleet.publisher.id()));
         assertThat(leader.updates().plan(without).refused().map(Reason::detail)).contains(reason);
-        leader.updates().start(next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2")), 0, ADMIN);
+        Digest complete = next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2"));
+        leader.updates().start(complete, 0, Set.of(), Approval.accepting(TrustRule.SIGNER_CHANGE), ADMIN);
         leader.awaitRollout(State.DONE);
+    }
+
+    @Test
+    void replacingAnotherPublishersModuleNeedsConsent() throws Exception {
+        Digest release = next(new ReleaseBuilder("0.1.3", 4).module("bowline-content", "0.1.2"));
+
+        Plan plan = leader.updates().plan(release);
+
+        assertThat(PlanLines.of(plan, ""))
+                .contains("Signature: Signed by newco")
+                .anyMatch(line -> line.startsWith("Uploaded by: "));
+        assertThat(plan.consents()).singleElement().asString().contains(TrustRule.SIGNER_CHANGE, "acme");
+        assertThatThrownBy(() -> leader.updates().start(release, 0, ADMIN))
+                .hasMessageContaining(TrustRule.SIGNER_CHANGE);
+    }
+
+    @Test
+    void anApplicationVendorCannotSignAgentCode() {
+        ReleaseBuilder.Publisher vendor = new ReleaseBuilder.Publisher();
+        vendor.install(leader.publishers.resolve("applications"), "vendor");
+        Digest release = fleet.share(new ReleaseBuilder("0.1.2", 3)
+                .module("bowline-local-ui", "0.1.2")
+                .signed(vendor));
+        Approval everything = Approval.accepting("unsigned,signer-change");
+
+        refused(Refusal.PUBLISHER_UNKNOWN, () -> leader.updates().start(release, 0, Set.of(), everything, ADMIN));
     }
 
     @Test
@@ -78,6 +111,6 @@ class OtherPublisherTest {
         leader.awaitRollout(State.ENDED);
 
         assertThat(leader.rollout().reason())
-                .contains("edge-2 refused the release: " + UNTRUSTED + fleet.publisher.id());
+                .contains("edge-2 refused the release: " + UNTRUSTED.formatted(fleet.publisher.id()));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.bowline.base.release.Names;
+import org.bowline.base.trust.CodeKind;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.OfflineCommand;
@@ -18,8 +19,8 @@ final class Keygen implements OfflineCommand {
     public String help() {
         return """
             Usage: bowline keygen PUBLISHER
-            Generates a publisher's Ed25519 key pair. PUBLISHER.key signs releases and should be kept
-            offline. Install PUBLISHER.pem on each host, so that the host can verify the releases.
+            Generates a publisher's Ed25519 key pair. PUBLISHER.key signs code and should be kept
+            offline. Install PUBLISHER.pem on each host, so that the host can verify the signatures.
             Existing files are never overwritten.
             """;
     }
@@ -50,8 +51,10 @@ final class Keygen implements OfflineCommand {
         create(publicKey, key.publisher().pem(), "rw-r--r--");
         out.println("Key " + key.publisher().id());
         out.println(privateKey + " is the private key. Keep it offline: it can install code on every host.");
-        out.println(publicKey + " is the public key. Install it on each host as");
-        out.println("<base>/etc/publishers/" + name + ".pem");
+        out.println(publicKey + " is the public key. Install it on each host, only for what it should sign:");
+        for (CodeKind kind : CodeKind.values()) {
+            out.printf("  %-20s<base>/%s%n", kind.plural(), kind.keyFile(name));
+        }
     }
 
     private static void create(Path file, String text, String mode) throws IOException {

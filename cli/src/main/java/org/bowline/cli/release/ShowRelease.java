@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.bowline.base.release.Envelope;
 import org.bowline.base.release.PublisherKey;
 import org.bowline.base.release.ReleaseManifest;
@@ -25,9 +26,10 @@ final class ShowRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-            Usage: bowline show [--publishers DIR] RELEASE|PACKAGE       (or: bowline inspect)
+            Usage: bowline show [--publishers DIR] FILE       (or: bowline inspect)
             Shows the contents and signatures of a release or an application package, and verifies the
             digests of its files. For a split package, specify the first part.
+                For a Kubernetes bundle or a provider, shows the signatures and checks that they match the file.
 
               --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with code 5
                                  if none of these publishers signed the file.
@@ -48,9 +50,18 @@ final class ShowRelease implements OfflineCommand {
                 throw line.usageError("specify only one file");
             }
         }
-        Path path = line.required(named, "RELEASE or PACKAGE");
+        Path path = line.required(named, "FILE");
+        Optional<ArchiveFile> archive = ArchiveFile.open(path);
         boolean trusted;
-        if (PackageFile.isPackage(path)) {
+        if (archive.isPresent()) {
+            Optional<Envelope> envelope = archive.get().envelope();
+            if (envelope.isEmpty()) { // there is no digest to verify
+                out.println("Signature   none");
+                requireTrusted(publishers == null, path, publishers);
+                return;
+            }
+            trusted = signatures(envelope.get(), publishers, out);
+        } else if (PackageFile.isPackage(path)) {
             PackageFile file = new PackageFile(path);
             trusted = signatures(file.describe(out), publishers, out);
             file.verify();
@@ -63,6 +74,10 @@ final class ShowRelease implements OfflineCommand {
             file.verify();
         }
         out.println("All digests are valid.");
+        requireTrusted(trusted, path, publishers);
+    }
+
+    private static void requireTrusted(boolean trusted, Path path, @Nullable Path publishers) throws CliException {
         if (!trusted) {
             throw CliException.preconditionFailed(
                     path + " is not signed by any publisher in " + publishers,

@@ -3,19 +3,20 @@ package org.bowline.cli.release;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.OfflineCommand;
 import org.bowline.cli.pack.PackageFile;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline sign}: adds a publisher's signature to a release or an application package. */
+/** {@code bowline sign}: adds a publisher's signature to any kind of code. */
 final class SignRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-            Usage: bowline sign --key FILE [-o FILE] RELEASE|PACKAGE
-            Verifies the digests of a release or an application package, and adds a publisher's signature.
+            Usage: bowline sign --key FILE [-o FILE] FILE
+            Adds a publisher's signature to a release, an application package, a Kubernetes bundle or a provider.
             An earlier signature by the same key is replaced, and signatures by other keys are kept.
 
               --key FILE           The private key from bowline keygen (Ed25519, unencrypted PKCS#8 PEM)
@@ -42,10 +43,13 @@ final class SignRelease implements OfflineCommand {
             }
         }
         SigningKey key = SigningKey.read(line.required(keyFile, "--key FILE"));
-        Path release = line.required(named, "RELEASE or PACKAGE");
+        Path release = line.required(named, "FILE");
         Path written = target == null ? release : target;
+        Optional<ArchiveFile> archive = ArchiveFile.open(release);
         try {
-            if (PackageFile.isPackage(release)) {
+            if (archive.isPresent()) {
+                archive.get().sign(key, written);
+            } else if (PackageFile.isPackage(release)) {
                 new PackageFile(release).sign(key::sign, written);
             } else {
                 ReleaseFile.open(release).sign(key, written);

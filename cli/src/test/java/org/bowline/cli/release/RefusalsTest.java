@@ -49,8 +49,8 @@ class RefusalsTest {
         refused(build("--feature-version", "1", jar), 2, "must follow --feature");
         refused(build(jar, "--feature", "empty"), 2, "The feature empty has no jar");
         refused(Cli.run("sign", release), 2, "--key FILE is missing");
-        refused(Cli.run("sign", "--key", key), 2, "RELEASE or PACKAGE is missing");
-        refused(Cli.run("show"), 2, "RELEASE or PACKAGE is missing");
+        refused(Cli.run("sign", "--key", key), 2, "FILE is missing");
+        refused(Cli.run("show"), 2, "FILE is missing");
         refused(Cli.run("show", release, release), 2, "only one file");
         refused(Cli.run("keygen"), 2, "PUBLISHER is missing");
         refused(Cli.run("frobnicate"), 2, "command \"frobnicate\"");

@@ -15,7 +15,7 @@ record GuestbookDatabase(KubernetesSite site) {
     /** Installs the application, and lets the superuser connect from the LAN without a password. */
     void install() throws IOException {
         site.upload(Inputs.application("guestbook-1.0.0.tar"));
-        site.complete("/applications", Map.of("source", "guestbook"));
+        site.complete("/applications?accept=unsigned", Map.of("source", "guestbook"));
         site.kubectl("expose", "-n", "guestbook", "service/guestbook-database", "--name=sql", "--type=LoadBalancer");
         Path policy = Files.writeString(site.lab().directory().resolve("sql.yaml"), """
                 apiVersion: networking.k8s.io/v1

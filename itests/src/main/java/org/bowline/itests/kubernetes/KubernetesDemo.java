@@ -35,7 +35,8 @@ public final class KubernetesDemo {
         Path key = Inputs.application("acme.pem");
         site.beforeFirstStart(agent -> Files.copy(
                 key,
-                Files.createDirectories(agent.base().resolve("etc/publishers")).resolve("acme.pem")));
+                Files.createDirectories(agent.base().resolve("etc/publishers/applications"))
+                        .resolve("acme.pem")));
         site.startLinked(HOSTS, adminHash);
         print.accept("Uploading " + bundle.getFileName());
         String digest = site.upload(bundle);

@@ -142,7 +142,7 @@ public final class KubernetesSite extends Site {
 
     /** Creates a planned cluster on the first running host, waits until it has settled, and fetches a kubeconfig. */
     public void createCluster(Map<String, Object> request) throws IOException {
-        rest().post("/cluster", request);
+        rest().post("/cluster?accept=unsigned", request);
         awaitSettled();
         fetchKubeconfig();
     }
@@ -153,7 +153,7 @@ public final class KubernetesSite extends Site {
         String bundle = upload(Inputs.bundle(Inputs.VERSION));
         createCluster(planCluster(bundle, agents(), List.of(), Map.of("virtual-ip", virtualIp())));
         upload(Inputs.application("guestbook-1.0.0.tar"));
-        complete("/applications", Map.of("source", "guestbook"));
+        complete("/applications?accept=unsigned", Map.of("source", "guestbook"));
     }
 
     /** Waits until the first running host reports that the cluster and all of its nodes are running. */

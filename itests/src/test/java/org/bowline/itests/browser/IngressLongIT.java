@@ -120,7 +120,7 @@ class IngressLongIT {
                 "--destination",
                 home.toString());
         site.upload(home.resolve("second-1.0.0.tgz"));
-        shell(0, "app:install", "second", "-y");
+        shell(0, "app:install", "second", "--accept", "unsigned", "-y");
         assertThatThrownBy(() -> browse("https://" + GUESTBOOK)).hasMessageContaining("ERR_CERT_AUTHORITY_INVALID");
 
         Files.writeString(home.resolve("site-ca.crt"), shell(0, "ingress:ca"));
@@ -164,7 +164,7 @@ class IngressLongIT {
     @Test
     @Order(3)
     void aSecondApplicationWithTheSameNameIsRefused() throws Exception {
-        assertThat(shell(5, "app:upgrade", "second", "--set", "host=" + GUESTBOOK, "-y"))
+        assertThat(shell(5, "app:upgrade", "second", "--set", "host=" + GUESTBOOK, "--accept", "unsigned", "-y"))
                 .contains("guestbook/guestbook");
 
         assertThat(withSiteCa(SECOND, "/")).contains("Second");

@@ -43,7 +43,8 @@ abstract class ApplicationScenario extends KubernetesScenario {
     }
 
     static Rest.Response upgrade(Agent agent, String application, Map<String, ?> request) throws IOException {
-        return agent.rest().send("POST", "/applications/" + application + "/upgrade", Rest.json(request));
+        return agent.rest()
+                .send("POST", "/applications/" + application + "/upgrade?accept=unsigned", Rest.json(request));
     }
 
     /** Uploads a chart that misbehaves on request, and its image. */

@@ -39,7 +39,7 @@ class ApplicationsIT extends ApplicationScenario {
                 AgentFiles.hash(PASSWORD),
                 agent -> Files.copy(
                         Inputs.application("acme.pem"),
-                        Files.createDirectories(agent.base().resolve("etc/publishers"))
+                        Files.createDirectories(agent.base().resolve("etc/publishers/applications"))
                                 .resolve("acme.pem")));
     }
 
@@ -92,9 +92,9 @@ class ApplicationsIT extends ApplicationScenario {
         assertThat(shell(0, "app:upgrade guestbook --to 1.1.0 --dry-run"))
                 .contains("Deployment guestbook-web")
                 .doesNotContain("StatefulSet");
-        shell(0, "site:config-set bowline.applications requireSignature=true -y");
+        shell(0, "site:config-set bowline.publishers requireSignature=true -y");
         assertThat(shell(0, "app:upgrade guestbook -y")).contains("Signed by acme", "snapshotted");
-        shell(0, "site:config-set bowline.applications requireSignature=false -y");
+        shell(0, "site:config-set bowline.publishers requireSignature=false -y");
 
         assertThat(shell(0, "app:status guestbook"))
                 .contains("guestbook 1.0.0", "3 of 3", "http://" + site.virtualIp() + ":8080/");
@@ -109,7 +109,7 @@ class ApplicationsIT extends ApplicationScenario {
     void secretValuesAppearNowhere() throws Exception {
         uploadProbe();
 
-        String output = shell(0, "app:install probe --values - -y", LICENCE);
+        String output = shell(0, "app:install probe --accept unsigned --values - -y", LICENCE);
 
         assertThat(output).contains("Not signed", "licence").doesNotContain(SECRET_LINE);
         assertThat(kubectl("logs -n probe probe-0")).contains(SECRET_LINE);

@@ -51,7 +51,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
         new Rollouts(edge(1), Site.TIMEOUT).all(releases.next(FEATURE, "0.1.1", 2));
 
         shell(0, "app:add @" + Inputs.application("guestbook-1.0.0.tar"));
-        shell(0, "app:install guestbook -y");
+        shell(0, "app:install guestbook --accept unsigned -y");
         assertThat(site.pid(edge(1))).isEqualTo(pid);
     }
 
@@ -60,7 +60,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
     @Order(2)
     void otherNodesFinishAnUpgradeAndItsRollbackWhenAgentsAreKilled() throws Exception {
         uploadProbe();
-        shell(0, "app:install probe -y");
+        shell(0, "app:install probe --accept unsigned -y");
         String id = operation(upgrade(edge(3), "probe", probe("mode: crash")));
         awaitHelm(edge(3), "upgrade");
         eventually(() -> assertThat(helmList()).contains("probe probe-1.0.0 pending-upgrade"));
@@ -107,7 +107,11 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
             site.on(
                     edge(1),
                     "cat %s | %s/bin/bowline --base %s app:add".formatted(file, edge(1).home(), edge(1).base()));
-            shell(0, version == 1 ? "app:install note -y" : "app:upgrade note --to %d.0.0 -y".formatted(version));
+            shell(
+                    0,
+                    version == 1
+                            ? "app:install note --accept unsigned -y"
+                            : "app:upgrade note --to %d.0.0 --accept unsigned -y".formatted(version));
             Files.delete(file);
         }
 

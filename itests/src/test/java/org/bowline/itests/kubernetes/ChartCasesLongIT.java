@@ -52,11 +52,14 @@ class ChartCasesLongIT extends ApplicationScenario {
     }
 
     private String install(int exitCode, String name, String values) throws Exception {
-        return shell(exitCode, "app:install kinds:1.0.0 --name " + name + " --timeout 30 -y --values -", values);
+        return shell(
+                exitCode,
+                "app:install kinds:1.0.0 --name " + name + " --timeout 30 --accept unsigned -y --values -",
+                values);
     }
 
     private String upgrade(int exitCode, String name, String values) throws Exception {
-        return shell(exitCode, "app:upgrade " + name + " --timeout 30 -y --values -", values);
+        return shell(exitCode, "app:upgrade " + name + " --timeout 30 --accept unsigned -y --values -", values);
     }
 
     private String variable(String namespace, String name) throws IOException {
@@ -104,7 +107,8 @@ class ChartCasesLongIT extends ApplicationScenario {
         uploadChart("2.0.0", "size: {type: integer}, colour: {type: string}");
         String queue = "objects: [{apiVersion: example.com/v1, kind: Queue, metadata: {name: orders}, colour: red}]";
 
-        assertThat(shell(0, "app:upgrade set --to 2.0.0 -y --values -", queue)).contains("queues.example.com");
+        assertThat(shell(0, "app:upgrade set --to 2.0.0 --accept unsigned -y --values -", queue))
+                .contains("queues.example.com");
 
         upgrade(0, "daemon", "hook: ''");
         assertThat(get("queue orders -n set").path("colour").asText()).isEqualTo("red");

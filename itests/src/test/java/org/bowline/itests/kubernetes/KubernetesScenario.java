@@ -96,7 +96,8 @@ abstract class KubernetesScenario {
         eventually(() -> assertThat(dryRun(method, path, body))
                 .as("obstacles to %s %s", method, path)
                 .isEmpty());
-        Rest.Response response = rest().send(method, path, Rest.json(body));
+        String consent = path.matches("/cluster(/upgrade)?") ? "?accept=unsigned" : ""; // no test bundle is signed
+        Rest.Response response = rest().send(method, path + consent, Rest.json(body));
         assertThat(response.status()).as("%s", response.body()).isEqualTo(202);
     }
 

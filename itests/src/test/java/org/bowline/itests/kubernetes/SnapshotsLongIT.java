@@ -283,9 +283,9 @@ class SnapshotsLongIT extends ApplicationScenario {
     @Order(11)
     void aRollbackWithDataBringsADroppedTableBack() throws Exception {
         eventually(() -> guestbook("entry before the upgrade"));
-        shell(0, "app:upgrade guestbook --set theme=dark -y");
+        shell(0, "app:upgrade guestbook --set theme=dark --accept unsigned -y");
         database.sql("DROP TABLE entries");
-        shell(0, "app:rollback guestbook --with-data -y");
+        shell(0, "app:rollback guestbook --with-data --accept unsigned -y");
         eventually(() -> assertThat(guestbook("")).contains("entry before the upgrade"));
     }
 

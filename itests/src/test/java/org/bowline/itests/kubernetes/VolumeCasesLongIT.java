@@ -208,8 +208,9 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         String password = inPod("echo ${PASSWORD:?}");
         String restore = "volume:restore vault -y --snapshot " + snapshot(namespace);
 
-        for (List<String> commands :
-                List.of(List.of("app:install vault -y", restore), List.of(restore, "app:install vault -y"))) {
+        for (List<String> commands : List.of(
+                List.of("app:install vault --accept unsigned -y", restore),
+                List.of(restore, "app:install vault --accept unsigned -y"))) {
             shell(0, "app:uninstall vault --delete-volume data -y");
             for (String command : commands) {
                 shell(0, command);
@@ -219,7 +220,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         }
 
         uploadVault("1.1.0");
-        shell(0, "app:upgrade vault --to 1.1.0 -y");
+        shell(0, "app:upgrade vault --to 1.1.0 --accept unsigned -y");
         eventually(() -> assertThat(shell(0, restore + " --dry-run"))
                 .contains("Version 1.1.0 will run on the data of version 1.0.0"));
     }

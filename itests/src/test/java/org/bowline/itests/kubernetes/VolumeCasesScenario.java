@@ -89,7 +89,7 @@ abstract class VolumeCasesScenario extends RowsScenario {
         namespace = "vault";
         if (!vaultInstalled) {
             uploadVault("1.0.0");
-            shell(0, "app:install vault -y");
+            shell(0, "app:install vault --accept unsigned -y");
             vaultInstalled = true;
         }
     }

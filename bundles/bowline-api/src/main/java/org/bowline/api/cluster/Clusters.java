@@ -31,7 +31,12 @@ public interface Clusters {
     ClusterView view();
 
     /** Returns the effects and the unmet prerequisites of a change, without applying it. */
-    Plan plan(ClusterChange change) throws IOException;
+    Plan plan(ClusterChange change, Actor actor) throws IOException;
+
+    /** Returns the plan for a change that the agent itself would make. */
+    default Plan plan(ClusterChange change) throws IOException {
+        return plan(change, Actor.SYSTEM);
+    }
 
     /**
      * Commits a change.

@@ -6,6 +6,8 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.release.Envelope;
+import org.bowline.base.trust.TrustRule;
+import org.bowline.base.trust.Verification;
 
 /**
  * A chart in a content item.
@@ -27,6 +29,21 @@ public record ChartPackage(
         String description,
         Optional<Envelope> envelope,
         Optional<ApplicationManifest> manifest) {
+
+    public String title() {
+        return name + " " + version;
+    }
+
+    /** Checks the signatures, and that they cover this chart. */
+    public Verification verify(TrustRule rule) {
+        if (envelope.isEmpty() || envelope.get().keys().isEmpty()) {
+            return Verification.UNSIGNED;
+        }
+        if (!manifest.map(ApplicationManifest::chart).equals(Optional.of(chart))) {
+            return Verification.invalid("The chart is not the one that was signed");
+        }
+        return rule.publishers().verify(envelope.get());
+    }
 
     /** Returns the digest that the publisher recorded for an image. */
     public Optional<Digest> packedImage(String reference) {

@@ -22,17 +22,16 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.identity.Host;
-import org.bowline.api.update.Updates;
-import org.bowline.api.update.UpdatesView;
+import org.bowline.api.settings.Settings;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.PackageRow;
-import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Envelope;
-import org.bowline.base.release.PublisherKey;
 import org.bowline.base.release.ReleaseFormatException;
+import org.bowline.base.trust.CodeKind;
+import org.bowline.base.trust.TrustRule;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -51,15 +50,15 @@ public final class Packages {
     private static final int MAX_TEXT = 200; // characters
 
     private final Images images;
-    private final Updates updates;
-    private final Path publishers;
+    private final Settings settings;
+    private final Path etc;
     private final Map<Digest, List<ChartPackage>> byItem = new ConcurrentHashMap<>();
 
     @Activate
-    public Packages(@Reference Images images, @Reference Updates updates, @Reference Host host) {
+    public Packages(@Reference Images images, @Reference Settings settings, @Reference Host host) {
         this.images = images;
-        this.updates = updates;
-        publishers = host.etc().resolve("publishers");
+        this.settings = settings;
+        etc = host.etc();
     }
 
     /**
@@ -88,11 +87,12 @@ public final class Packages {
     }
 
     /**
-     * @param source an id, {@code NAME} or {@code NAME:VERSION}
-     * @throws RefusedException {@code NOT_FOUND} or {@code memory-busy}
+     * @param source an id, {@code NAME:VERSION}, or {@code NAME} for the version that was uploaded last
+     * @throws RefusedException {@code NOT_FOUND}, {@code version-ambiguous} or {@code memory-busy}
      */
     public ChartPackage find(String source) throws RefusedException {
-        return all().stream()
+        List<ChartPackage> all = all();
+        ChartPackage found = all.stream()
                 .filter(one -> source.startsWith(Digest.PREFIX)
                         ? source.equals(one.id().value())
                         : List.of(one.name(), one.name() + ":" + one.version()).contains(source))
@@ -100,6 +100,26 @@ public final class Packages {
                 .orElseThrow(() -> new RefusedException(
                         Refusal.NOT_FOUND,
                         "This host has no package " + DisplayName.sanitise(source, MAX_TEXT) + "; see app:packages"));
+        List<ChartPackage> candidates = all.stream()
+                .filter(one -> one.name().equals(found.name()) && one.version().equals(found.version()))
+                .toList();
+        if (candidates.size() > 1 && !source.startsWith(Digest.PREFIX)) {
+            throw ambiguous(found, candidates);
+        }
+        return found;
+    }
+
+    private RefusedException ambiguous(ChartPackage found, List<ChartPackage> candidates) throws RefusedException {
+        TrustRule rule = trustRule();
+        String choices = candidates.stream()
+                .map(one -> "%s (%s; uploaded by %s as %s)"
+                        .formatted(
+                                one.id().value(),
+                                one.verify(rule).text(),
+                                one.item().addedBy().name(),
+                                one.item().name()))
+                .collect(Collectors.joining(" or "));
+        return new RefusedException(TrustRule.AMBIGUOUS, found.title() + " can mean " + choices);
     }
 
     /**
@@ -142,33 +162,13 @@ public final class Packages {
                 item.digest(),
                 item.size(),
                 item.addedAt(),
-                signature(source));
+                item.addedBy().name(),
+                source.verify(trustRule()));
     }
 
-    private Signature signature(ChartPackage source) throws IOException {
-        List<String> keys = source.envelope().map(Envelope::keys).orElse(List.of());
-        if (keys.isEmpty()) {
-            return new Signature(Signature.Status.UNSIGNED, List.of(), "Not signed");
-        }
-        if (!source.manifest().map(ApplicationManifest::chart).equals(Optional.of(source.chart()))) {
-            return new Signature(Signature.Status.INVALID, List.of(), "The chart is not the one that was signed");
-        }
-        List<String> signers = new ArrayList<>();
-        for (UpdatesView.Publisher publisher : updates.view().publishers()) {
-            PublisherKey key = PublisherKey.read(publishers.resolve(publisher.name() + ".pem"));
-            if (source.envelope().orElseThrow().signedBy(key)) {
-                signers.add(publisher.name());
-            } else if (keys.contains(key.id())) {
-                return new Signature(
-                        Signature.Status.INVALID, List.of(), "The signature of " + publisher.name() + " is not valid");
-            }
-        }
-        return signers.isEmpty()
-                ? new Signature(
-                        Signature.Status.UNTRUSTED,
-                        List.of(),
-                        "Signed with the key " + keys.get(0).substring(0, 12) + ", which this host does not trust")
-                : new Signature(Signature.Status.TRUSTED, signers, "Signed by " + String.join(", ", signers));
+    /** Returns the rule for applications, with this host's current keys. */
+    public TrustRule trustRule() throws RefusedException {
+        return TrustRule.read(etc, settings, CodeKind.APPLICATION);
     }
 
     private List<ChartPackage> scan(CatalogItem archive) throws IOException {
@@ -259,7 +259,7 @@ public final class Packages {
             byte[] bytes = budget.read(in, maxBytes);
             if (!Sha256.hex(bytes).equals(blob.digest().hex())) {
                 throw new RefusedException(
-                        ApplicationRefusals.TAMPERED, archive.name() + " has a corrupt blob " + digest);
+                        TrustRule.SIGNATURE_INVALID, archive.name() + " has a corrupt blob " + digest);
             }
             return bytes;
         }

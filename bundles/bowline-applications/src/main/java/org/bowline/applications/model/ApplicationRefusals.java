@@ -28,16 +28,7 @@ public final class ApplicationRefusals {
             409,
             "The application cannot be rolled back to that revision",
             "Choose an earlier successful revision from the application's history.");
-    public static final RefusalType UNTRUSTED = RefusalType.of(
-            "application-untrusted",
-            409,
-            "This site installs only applications that a trusted publisher has signed",
-            "Sign the package with bowline sign, and install the publisher's key in etc/publishers on every host.");
-    public static final RefusalType TAMPERED = RefusalType.of(
-            "application-tampered",
-            409,
-            "The package does not match its signature",
-            "Remove the package, and get a new copy from its publisher.");
+
     public static final RefusalType CHART_INVALID = RefusalType.of(
             "application-chart-invalid",
             400,

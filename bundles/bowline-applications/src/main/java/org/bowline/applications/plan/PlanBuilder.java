@@ -214,12 +214,12 @@ final class PlanBuilder {
         return plan.build();
     }
 
-    Plan build(String version, String signature, Values values, Rendered to) {
+    Plan build(String version, Values values, Rendered to) {
         Plan.Builder plan = header(version);
         plan.change(
                 "Version",
                 version.equals(from.version()) ? version : new Difference("", from.version(), version).describe());
-        plan.change("Signature", signature);
+
         plan.include(findings.build());
         plan.section("Values");
         from.values().changesTo(values).forEach(one -> plan.change(one.name(), one.describe()));

@@ -17,8 +17,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
-import org.bowline.api.settings.Settings;
-import org.bowline.applications.ApplicationSettings;
 import org.bowline.applications.chart.ChartFiles;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
@@ -29,10 +27,8 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
-import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.DeployRequest;
-import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.OperationData;
@@ -62,7 +58,6 @@ public final class Planner {
     private final Releases releases;
     private final ImageCheck images;
     private final StatusMonitor monitor;
-    private final Settings settings;
     private final DataCheck data;
 
     /** What an operation would leave installed. */
@@ -70,7 +65,7 @@ public final class Planner {
             String version,
             @Nullable Digest source,
             @Nullable Digest chart,
-            boolean signed,
+            List<String> signers,
             int revision,
             List<String> erase,
             SnapshotUse snapshot) {}
@@ -88,7 +83,6 @@ public final class Planner {
             @Reference Releases releases,
             @Reference ImageCheck images,
             @Reference StatusMonitor monitor,
-            @Reference Settings settings,
             @Reference DataCheck data) {
         this.kubernetes = kubernetes;
         this.packages = packages;
@@ -96,7 +90,6 @@ public final class Planner {
         this.releases = releases;
         this.images = images;
         this.monitor = monitor;
-        this.settings = settings;
         this.data = data;
     }
 
@@ -122,9 +115,8 @@ public final class Planner {
             plan.warn("%s was installed from the chart %s, not %s"
                     .formatted(release.name(), plan.from().chart(), source.name()));
         }
-        Signature signature = packages.row(source).signature();
-        Preconditions.checkSignature(source.item().name(), signature, requiresSignature());
-        boolean trusted = signature.status() == Signature.Status.TRUSTED;
+        TrustCheck trust = new TrustCheck(packages.trustRule(), images, plan, state.application());
+        trust.requireAllowed(source);
         plan.basedOn(source.id().value());
         ChartFiles files = packages.files(source, budget);
         Values values = values(state, SchemaSecrets.of(files.schema(), budget), request, budget);
@@ -134,10 +126,7 @@ public final class Planner {
         Helm.Input pinned = new Helm.Input(release, files.archive(), values, digests);
         ClusterCheck.Checked checked = cluster.dryRun(plan, state, pinned, tagged);
         Rendered rendered = checked.rendered();
-        List<String> unsigned = trusted ? images.unsigned(source, rendered.images()) : List.of();
-        if (!unsigned.isEmpty()) {
-            reportUnsigned(plan, "The signature does not cover " + String.join(", ", unsigned));
-        }
+        List<String> signers = trust.checkDeployment(source, rendered);
         List<ChartSecret> restored = data.planSecrets(plan, state, rendered);
         Rendered expected = rendered.withPasswordsOf(restored);
         check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected));
@@ -147,12 +136,12 @@ public final class Planner {
                 source.version(),
                 source.id(),
                 source.layer(),
-                trusted && unsigned.isEmpty(),
+                signers,
                 0,
                 List.of(),
                 new SnapshotUse(snapshot, Map.of()));
         return new Planned(
-                plan.build(source.version(), signature.text(), values, rendered),
+                plan.build(source.version(), values, rendered),
                 state.application(),
                 plan.installedClaims(),
                 request(action, state, target, request.timeoutSeconds(), actor),
@@ -191,36 +180,24 @@ public final class Planner {
         Releases.Stored stored = Preconditions.rollbackTarget(state, revision);
         Revision to = releases.read(stored);
         plan.basedOn("revision " + to.number());
-        Optional<Request> original = state.application().creatorOf(to.number()).map(Application.Finished::request);
-        Optional<Digest> id = original.map(Request::source);
+        Optional<Digest> id = state.application().installerOf(to.number()).map(Request::source);
         Optional<ChartPackage> source = packages.all().stream()
                 .filter(one -> id.equals(Optional.of(one.id())))
                 .findFirst();
-        Optional<Signature> signature =
-                source.isPresent() ? Optional.of(packages.row(source.get()).signature()) : Optional.empty();
-        boolean signed = original.filter(Request::signed).isPresent()
-                && signature
-                        .filter(one -> one.status() == Signature.Status.TRUSTED)
-                        .isPresent();
         check(plan, state, to);
         cluster.checkDefinitions(plan, state, stored, !withData);
-        if (!signed && requiresSignature()) {
-            plan.refuse(ApplicationRefusals.UNTRUSTED, "No trusted signature covers revision " + to.number());
-        }
+        TrustCheck trust = new TrustCheck(packages.trustRule(), images, plan, state.application());
+        List<String> signers = trust.checkRollback(source, to);
         SnapshotUse snapshot = planData(plan, state.application(), to, withData);
         List<ObjectKey> hooks = withData ? List.of() : to.rendered().hookRuns(Action.ROLLBACK);
         return new Planned(
-                plan.build(
-                        to.version(),
-                        signature.map(Signature::text).orElse("No known signature"),
-                        to.values(),
-                        to.rendered()),
+                plan.build(to.version(), to.values(), to.rendered()),
                 state.application(),
                 plan.installedClaims(),
                 request(
                         Action.ROLLBACK,
                         state,
-                        new Target(to.version(), id.orElse(null), null, signed, to.number(), List.of(), snapshot),
+                        new Target(to.version(), id.orElse(null), null, signers, to.number(), List.of(), snapshot),
                         timeout,
                         actor),
                 OperationData.of(to.values(), Map.of(), to.rendered().claims())
@@ -271,7 +248,7 @@ public final class Planner {
                 request(
                         Action.UNINSTALL,
                         state,
-                        new Target(plan.from().version(), null, null, false, 0, names, SnapshotUse.NONE),
+                        new Target(plan.from().version(), null, null, List.of(), 0, names, SnapshotUse.NONE),
                         Optional.empty(),
                         actor),
                 OperationData.of(values, Map.of(), claims));
@@ -316,18 +293,6 @@ public final class Planner {
                 .isPresent();
     }
 
-    private boolean requiresSignature() throws RefusedException {
-        return ApplicationSettings.Policy.read(settings).requireSignature();
-    }
-
-    private void reportUnsigned(PlanBuilder plan, String detail) throws RefusedException {
-        if (requiresSignature()) {
-            plan.refuse(ApplicationRefusals.UNTRUSTED, detail);
-        } else {
-            plan.warn(detail);
-        }
-    }
-
     private static String randomId() {
         return HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 12);
     }
@@ -341,7 +306,7 @@ public final class Planner {
                 target.version(),
                 target.source(),
                 target.chart(),
-                target.signed(),
+                target.signers(),
                 state.newest(),
                 state.deployed(),
                 target.revision(),

@@ -6,7 +6,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ReleaseState;
 
@@ -29,16 +28,6 @@ final class Preconditions {
         }
         if ((action == Action.UPGRADE || action == Action.ROLLBACK) && !installed) {
             throw new RefusedException(ApplicationRefusals.NOT_INSTALLED, release.name() + " is not installed");
-        }
-    }
-
-    /** Must precede rendering, because a chart can read the whole cluster. */
-    static void checkSignature(String file, Signature signature, boolean required) throws RefusedException {
-        if (signature.status() == Signature.Status.INVALID) {
-            throw new RefusedException(ApplicationRefusals.TAMPERED, signature.text());
-        }
-        if (required && signature.status() != Signature.Status.TRUSTED) {
-            throw new RefusedException(ApplicationRefusals.UNTRUSTED, file + ": " + signature.text());
         }
     }
 

@@ -41,7 +41,7 @@ public final class ChangeCommands {
         @Nullable
         String namespace;
 
-        @Argument(name = "package", multiValued = true, description = "NAME or NAME:VERSION, from app:packages.")
+        @Argument(name = "package", multiValued = true, description = "NAME, NAME:VERSION or an id, from app:packages.")
         @Completion(ShowCommands.PackageName.class)
         List<String> words;
 
@@ -63,7 +63,8 @@ public final class ChangeCommands {
     public static final class Upgrade extends DeployCommand {
         @Option(
                 name = "--to",
-                description = "The version, or a package as NAME:VERSION. By default, only the values change.")
+                description =
+                        "The version, or a package as NAME:VERSION or by its id. By default, only the values change.")
         @Nullable
         String version;
 
@@ -183,7 +184,7 @@ public final class ChangeCommands {
                         row,
                         () -> out.line(
                                 "Added %s %s. %s.",
-                                row.name(), row.version(), row.signature().text()));
+                                row.name(), row.version(), row.signature().explanation()));
             }
             return OK;
         }

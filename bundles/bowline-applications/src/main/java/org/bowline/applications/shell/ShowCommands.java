@@ -258,6 +258,7 @@ public final class ShowCommands {
                     .column("name", PackageRow::name)
                     .column("version", PackageRow::version)
                     .column("signature", one -> one.signature().text())
+                    .column("uploaded-by", PackageRow::addedBy)
                     .column("file", PackageRow::file)
                     .column("size", one -> CommandOutput.size(one.bytes()))
                     .wide("id", PackageRow::id);

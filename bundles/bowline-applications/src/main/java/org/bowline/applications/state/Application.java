@@ -96,6 +96,25 @@ public record Application(
                 .map(one -> one.request().source());
     }
 
+    /** Returns the operation whose package a successful revision runs, even if an automatic rollback created it. */
+    public Optional<Request> installerOf(int revision) {
+        Optional<Finished> creator = creatorOf(revision);
+        if (creator.isEmpty() || creator.get().requestedRevision() == revision) {
+            return creator.map(Finished::request);
+        }
+        int restored = creator.get().request().fallback();
+        return restored < revision ? installerOf(restored) : Optional.empty();
+    }
+
+    /** Returns the keys that signed the last installed version. They outlast an uninstallation, as the data does. */
+    public List<String> signers() {
+        return history.stream()
+                .filter(one -> one.succeeded() && one.request().action() != Action.UNINSTALL)
+                .findFirst()
+                .map(one -> one.request().signers())
+                .orElse(List.of());
+    }
+
     /** Returns the volumes that were created for the application's claims. */
     public List<Volume> volumes(List<Volume> all) {
         return all.stream()

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the chart version that the operation installs or uninstalls
  * @param source the id of the package, or null when uninstalling or for a revision that Bowline did not install
  * @param chart the digest of the chart archive that an installation or upgrade applies; otherwise null
- * @param signed whether a trusted publisher signed the chart and all images
+ * @param signers the ids of the keys that signed the package
  * @param base the release's newest Helm revision before the operation, or 0
  * @param fallback the revision to roll back to if the operation fails, or 0 if no revision was deployed
  * @param target the revision that a rollback applies, or 0
@@ -31,7 +31,7 @@ public record Request(
         String version,
         @Nullable Digest source,
         @Nullable Digest chart,
-        boolean signed,
+        List<String> signers,
         int base,
         int fallback,
         int target,
@@ -44,6 +44,7 @@ public record Request(
         Instant startedAt) {
 
     public Request {
+        signers = List.copyOf(signers);
         erase = List.copyOf(erase);
         restoreTargets = Map.copyOf(restoreTargets);
     }

@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.Signature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,16 +23,17 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
-import org.bowline.api.update.Updates;
-import org.bowline.api.update.UpdatesView;
-import org.bowline.applications.model.PackageRow.Signature.Status;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Envelope;
-import org.bowline.base.release.PublisherKey;
+import org.bowline.base.trust.CodeKind;
+import org.bowline.base.trust.TrustRule;
+import org.bowline.base.trust.Verification.Status;
+import org.bowline.testkit.MemorySettings;
 import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.TestImages;
+import org.bowline.testkit.TestPublisher;
 import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,24 +43,12 @@ class PackagesTest {
     private final Map<Digest, byte[]> blobs = new HashMap<>();
     private final List<CatalogItem> archives = new ArrayList<>();
     private boolean memoryBusy;
-    private KeyPair acme;
+    private final TestPublisher acme = new TestPublisher("acme");
     private Packages packages;
 
     @BeforeEach
     void trustAcme(@TempDir Path base) throws Exception {
-        acme = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        PublisherKey key = new PublisherKey(acme.getPublic());
-        Files.writeString(
-                Files.createDirectories(base.resolve("etc/publishers")).resolve("acme.pem"), key.pem());
-        var view = new UpdatesView(
-                Map.of(),
-                List.of(),
-                Optional.empty(),
-                List.of(new UpdatesView.Publisher("acme", key.id())),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of());
+        acme.install(base.resolve("etc"), CodeKind.APPLICATION);
         Images images = TestServices.proxy(Images.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "archives" -> List.copyOf(archives);
             case "open" -> {
@@ -77,10 +62,7 @@ class PackagesTest {
                         .collect(Collectors.toMap(
                                 digest -> digest, digest -> new Images.Blob(digest, 1, Optional.empty())));
         });
-        packages = new Packages(
-                images,
-                TestServices.proxy(Updates.class, (proxy, method, arguments) -> view),
-                TestHost.linkable("edge-1", base.resolve("data")));
+        packages = new Packages(images, new MemorySettings(), TestHost.linkable("edge-1", base.resolve("data")));
     }
 
     @Test
@@ -96,7 +78,7 @@ class PackagesTest {
                         RefusedException.class, e -> assertThat(e.refusal()).isEqualTo(MemoryBudget.BUSY));
 
         memoryBusy = false;
-        assertThat(packages.find("shop").id()).isEqualTo(newer);
+        assertThat(packages.all().get(0).id()).isEqualTo(newer);
     }
 
     @Test
@@ -104,19 +86,13 @@ class PackagesTest {
         Digest chart = chart("shop", "original");
         upload(chart, application(manifest(chart), manifest(chart), acme));
 
-        assertThat(packages.row(packages.find("shop:1.0.0")).signature().signers())
-                .containsExactly("acme");
+        assertThat(packages.row(packages.find("shop:1.0.0")).signature().text()).isEqualTo("Signed by acme");
     }
 
     @Test
     void anotherKeyIsNotTrusted() throws Exception {
         Digest chart = chart("shop", "original");
-        upload(
-                chart,
-                application(
-                        manifest(chart),
-                        manifest(chart),
-                        KeyPairGenerator.getInstance("Ed25519").generateKeyPair()));
+        upload(chart, application(manifest(chart), manifest(chart), new TestPublisher("other")));
 
         assertThat(status("shop")).isEqualTo(Status.UNTRUSTED);
     }
@@ -138,11 +114,28 @@ class PackagesTest {
         upload(chart("shop", "forged"), signed);
         upload(chart(signed.value(), "forged"));
 
-        assertThat(status("shop")).isEqualTo(Status.INVALID);
+        assertThat(status(chart("shop", "forged").value())).isEqualTo(Status.INVALID);
         assertThat(status(signed.value())).isEqualTo(Status.TRUSTED);
         assertThat(packages.archive(packages.find(signed.value()).layer()))
                 .asString()
                 .isEqualTo("original");
+    }
+
+    @Test
+    void aVersionWithTwoDifferentPackagesMustBeSelectedById() throws Exception {
+        Digest chart = chart("shop", "original");
+        Digest signed = application(manifest(chart), manifest(chart), acme);
+        Digest unsigned = chart("shop", "forged");
+        upload(chart, signed);
+        upload(unsigned);
+
+        for (String source : List.of("shop", "shop:1.0.0")) {
+            assertThatThrownBy(() -> packages.find(source)).isInstanceOfSatisfying(RefusedException.class, e -> {
+                assertThat(e.refusal()).isEqualTo(TrustRule.AMBIGUOUS);
+                assertThat(e.detail()).contains(signed.value(), unsigned.value(), "Signed by acme", "Not signed");
+            });
+        }
+        assertThat(status(signed.value())).isEqualTo(Status.TRUSTED);
     }
 
     private Status status(String source) throws IOException {
@@ -170,14 +163,11 @@ class PackagesTest {
     }
 
     /** Returns an artifact that contains one manifest, and the signature of another. */
-    private Digest application(ApplicationManifest contained, ApplicationManifest signed, KeyPair key)
+    private Digest application(ApplicationManifest contained, ApplicationManifest signed, TestPublisher publisher)
             throws Exception {
-        Signature signer = Signature.getInstance("Ed25519");
-        signer.initSign(key.getPrivate());
-        signer.update(signed.toEnvelope().toSign());
-        var signature = new Envelope.Signature(new PublisherKey(key.getPublic()).id(), signer.sign());
+        var signatures = publisher.sign(signed.toEnvelope()).signatures();
         Envelope envelope =
-                new Envelope(ApplicationManifest.TYPE, contained.toEnvelope().payload(), List.of(signature));
+                new Envelope(ApplicationManifest.TYPE, contained.toEnvelope().payload(), signatures);
         return blob(Json.bytes(Map.of(
                 "artifactType", ApplicationManifest.TYPE, "layers", List.of(Map.of("digest", blob(envelope.json()))))));
     }

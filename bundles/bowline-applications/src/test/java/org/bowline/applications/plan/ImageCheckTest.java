@@ -76,7 +76,7 @@ class ImageCheckTest {
     private Plan plan(Revision from, Node node) throws IOException {
         PlanBuilder plan = new PlanBuilder(Action.UPGRADE, new ReleaseState(Fixtures.NEW, List.of()), from);
         check.check(plan, List.of(IMAGE), List.of(node), Set.of());
-        return plan.build("1.0.0", "Not signed", Values.NONE, Rendered.NONE);
+        return plan.build("1.0.0", Values.NONE, Rendered.NONE);
     }
 
     @Test

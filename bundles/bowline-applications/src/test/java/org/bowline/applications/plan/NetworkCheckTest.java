@@ -46,7 +46,7 @@ class NetworkCheckTest {
                         ClusterState.of(objects),
                         new NetworkOffer(balancers::preview, Set.of(22), enforced))
                 .run();
-        return plan.build("1.0.0", "", Values.NONE, next);
+        return plan.build("1.0.0", Values.NONE, next);
     }
 
     private String refusal(String... documents) throws IOException {

@@ -22,7 +22,6 @@ import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.model.PackageRow.Signature;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.volumes.api.Volumes.Volume;
@@ -46,8 +45,7 @@ class PlanTest {
     }
 
     private static Plan plan(PlanBuilder builder, String... objects) {
-        return builder.build(
-                "1.1.0", "Not signed", Values.NONE, revision(objects).rendered());
+        return builder.build("1.1.0", Values.NONE, revision(objects).rendered());
     }
 
     private static List<String> section(Plan plan, String name) {
@@ -139,18 +137,6 @@ class PlanTest {
         assertThat(Preconditions.rollbackTarget(INSTALLED, Optional.of(1)).number())
                 .isOne();
         assertRefused(ApplicationRefusals.NO_REVISION, () -> Preconditions.rollbackTarget(INSTALLED, Optional.of(3)));
-    }
-
-    @Test
-    void aTamperedPackageIsAlwaysRefusedAndAnUntrustedOneOnRequest() throws RefusedException {
-        checkSignature(Signature.Status.TRUSTED, true);
-        checkSignature(Signature.Status.UNTRUSTED, false);
-        assertRefused(ApplicationRefusals.UNTRUSTED, () -> checkSignature(Signature.Status.UNTRUSTED, true));
-        assertRefused(ApplicationRefusals.TAMPERED, () -> checkSignature(Signature.Status.INVALID, false));
-    }
-
-    private static void checkSignature(Signature.Status status, boolean required) throws RefusedException {
-        Preconditions.checkSignature("shop.tar", new Signature(status, List.of(), "Signed"), required);
     }
 
     @Test

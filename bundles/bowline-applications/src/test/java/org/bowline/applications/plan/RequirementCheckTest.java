@@ -36,7 +36,7 @@ class RequirementCheckTest {
         new RequirementCheck(
                         ClusterState.of(objects), (version, key) -> key.name().equals("existing"))
                 .check(plan, next);
-        return plan.build("1.0.0", "", Values.NONE, next);
+        return plan.build("1.0.0", Values.NONE, next);
     }
 
     @Test

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A DSSE version 1 envelope that contains the manifest of a release or of an application. A signature covers the
- * payload type, so it is never valid for the other type.
+ * A DSSE version 1 envelope that describes a release, an application, a Kubernetes bundle or a provider. A signature
+ * covers the payload type, so it is never valid for another type.
  *
- * @param payloadType {@link #TYPE} or {@link #APPLICATION_TYPE}
+ * @param payloadType one of the types that this class declares
  * @param payload the signed bytes of the manifest
  * @param signatures the signatures; empty if the manifest is unsigned
  */
@@ -16,13 +16,19 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
     public static final String TYPE = "application/vnd.bowline.release.v1+json";
     /** The payload type of an application's manifest. */
     public static final String APPLICATION_TYPE = "application/vnd.bowline.application.v1+json";
+    /** The payload type of a Kubernetes bundle's digest. */
+    public static final String KUBERNETES_TYPE = "application/vnd.bowline.kubernetes.v1+json";
+
+    /** The payload type of a provider's digest. */
+    public static final String PROVIDER_TYPE = "application/vnd.bowline.provider.v1+json";
+
     /** The maximum size of the envelope's JSON in bytes. */
     public static final int MAX_SIZE = ReleaseJson.MAX_SIZE;
 
     private static final int MAX_SIGNATURES = 16;
 
     public Envelope {
-        if (!payloadType.equals(TYPE) && !payloadType.equals(APPLICATION_TYPE)) {
+        if (!List.of(TYPE, APPLICATION_TYPE, KUBERNETES_TYPE, PROVIDER_TYPE).contains(payloadType)) {
             throw new IllegalArgumentException("the envelope's payloadType is unknown");
         }
         signatures = List.copyOf(signatures);

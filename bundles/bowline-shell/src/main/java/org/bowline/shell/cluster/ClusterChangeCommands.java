@@ -41,7 +41,7 @@ public final class ClusterChangeCommands {
             Clusters clusters = service(Clusters.class);
             Clusters.Guard allowed = view -> ClusterRoles.require(role(), change, view);
             allowed.check(clusters.view());
-            Plan plan = clusters.plan(change);
+            Plan plan = clusters.plan(change, out.actor());
             return carryOut(
                     out,
                     plan,
@@ -278,7 +278,7 @@ public final class ClusterChangeCommands {
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            CatalogItem item = ContentLookup.find(service(Catalog.class), required(words, "content"));
+            CatalogItem item = ContentLookup.findUnambiguous(service(Catalog.class), required(words, "content"));
             return submit(
                     out,
                     new ClusterChange.Upgrade(item.digest(), workersFirst),

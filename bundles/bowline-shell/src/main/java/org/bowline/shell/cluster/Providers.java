@@ -43,7 +43,7 @@ final class Providers {
             throw new RefusedException(
                     Refusal.STARTING, "Cannot look up " + query + " because the catalog is unavailable.");
         }
-        Digest digest = ContentLookup.find(catalog.get(), query).digest();
+        Digest digest = ContentLookup.findUnambiguous(catalog.get(), query).digest();
         return view.providers().stream()
                 .filter(choice -> choice.content().filter(digest::equals).isPresent())
                 .findFirst()

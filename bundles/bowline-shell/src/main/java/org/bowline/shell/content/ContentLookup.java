@@ -7,6 +7,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.spi.shell.UsageException;
 
 /** Finds a content item by the name or digest that the user typed. */
@@ -34,6 +35,27 @@ public final class ContentLookup {
                         .filter(item -> item.name().equals(query))
                         .max(Comparator.comparing(CatalogItem::revision)))
                 .orElseThrow(() -> unknown(catalog, query));
+    }
+
+    /**
+     * Like {@link #find}, for content that will run. Refuses a name with several revisions, because anyone who can
+     * upload can add the newest.
+     */
+    public static CatalogItem findUnambiguous(Catalog catalog, String query) throws RefusedException, UsageException {
+        CatalogItem found = find(catalog, query);
+        List<String> revisions = catalog.items().stream()
+                .flatMap(item -> item.splitByName().stream())
+                .filter(item -> item.name().equals(query))
+                .map(item -> "%s (revision %d, uploaded by %s)"
+                        .formatted(
+                                item.digest().hex().substring(0, 12),
+                                item.revision(),
+                                item.addedBy().name()))
+                .toList();
+        if (revisions.size() > 1 && !isDigest(found.digest(), query)) {
+            throw new RefusedException(TrustRule.AMBIGUOUS, query + " can mean " + String.join(" or ", revisions));
+        }
+        return found;
     }
 
     /** Returns the items in a folder, one for each name and revision. The folder name must end with a slash. */

@@ -47,6 +47,19 @@ class PlannedCommandsTest {
     }
 
     @Test
+    void skippingThePromptGivesOnlyTheNamedConsents() throws Exception {
+        pairing.consents.addAll(List.of("one", "two"));
+
+        Ran refused = shell.run("", "link:takeover", "-y", "--accept", "one");
+
+        assertThat(refused.code()).isEqualTo(5);
+        assertThat(refused.out()).contains("Needs consent (two): A risk");
+        assertThat(pairing.acts).isEmpty();
+        assertThat(shell.run("", "link:takeover", "-y", "--accept", "one,two").code())
+                .isZero();
+    }
+
+    @Test
     void takeoverRunsAsTheCaller() throws Exception {
         Ran result = shell.run("", "link:takeover", "-y");
 

@@ -13,7 +13,8 @@ public abstract class ConfirmedCommand extends DetailCommand {
 
     @Option(
             name = "--accept",
-            description = "The consents that -y gives if the plan asks for them, separated by commas.")
+            description = "The consents that -y gives if the plan asks for them, separated by commas.",
+            valueToShowInHelp = "")
     String accept = "";
 
     @Option(name = "--dry-run", description = "Shows the plan without changing anything.")

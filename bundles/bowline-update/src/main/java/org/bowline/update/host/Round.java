@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.installer.InstallerState;
-import org.bowline.update.release.Publishers;
+import org.bowline.base.trust.Publishers;
 import org.bowline.update.state.ReleaseSlice;
 
 /** The inputs of one {@link ReleaseReconciler} round. */

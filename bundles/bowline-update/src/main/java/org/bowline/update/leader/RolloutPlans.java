@@ -39,6 +39,7 @@ record RolloutPlans(RolloutChecks checks, ReleaseSlice.Snapshot now, List<Rollou
                 .change(manifest.title(), "will be installed on " + hostCount())
                 .basedOn(release.digest().value());
         addParts(plan, parts, before, FeatureSets.with(before, manifest, release.digest()));
+        new ReleaseTrust(checks).addRollout(plan, release, manifest, now.desiredReleases());
         if (!manifest.wayBack()) {
             plan.warning("This release cannot be rolled back, because the current version cannot read its data.");
         }
@@ -61,6 +62,7 @@ record RolloutPlans(RolloutChecks checks, ReleaseSlice.Snapshot now, List<Rollou
                 .change(hostCount(), "will return to the previous release")
                 .basedOn(String.valueOf(undone.number()));
         addDifference(plan, undone.set(), undone.before());
+        new ReleaseTrust(checks).addRollback(plan, undone);
         return finish(plan, Optional.empty(), () -> {
             checks.requireReversibleRollout(now);
             checks.requireRollbackAllowed(now);

@@ -20,6 +20,7 @@ import org.bowline.base.release.Envelope;
 import org.bowline.base.release.ReleaseFormatException;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
+import org.bowline.base.trust.Publishers;
 
 /**
  * Stores the releases that are staged on this host: their files in Maven layout under {@code repository/}, agents as

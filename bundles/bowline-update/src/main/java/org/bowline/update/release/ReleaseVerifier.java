@@ -19,6 +19,8 @@ import org.bowline.base.release.Envelope;
 import org.bowline.base.release.ReleaseFormatException;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.release.ReleaseReader;
+import org.bowline.base.trust.CodeKind;
+import org.bowline.base.trust.Publishers;
 
 /**
  * Verifies release files against this host's publisher keys, which are reloaded for each verification. Results are
@@ -45,14 +47,14 @@ public final class ReleaseVerifier {
     /**
      * @param folder the directory that contains the publisher keys
      * @param staging the directory for files that are unpacked for inspection
-     * @param allowed the publishers that the group's settings currently allow; see {@link Publishers#only}
+     * @param allowed the publishers that the group's settings currently allow; see {@link Publishers#allowed}
      */
     public ReleaseVerifier(ContentStore store, Path folder, StagingFolder staging, Supplier<List<String>> allowed) {
         this.store = store;
         this.folder = folder;
         this.staging = staging;
         this.allowed = allowed;
-        publishers = Publishers.read(folder).only(allowed.get());
+        publishers = Publishers.read(folder, CodeKind.RELEASE, allowed.get());
     }
 
     /** Returns the keys as of the last refresh. */
@@ -63,7 +65,7 @@ public final class ReleaseVerifier {
     /** Reloads the keys. */
     public Publishers refresh() {
         synchronized (refreshing) { // prevents a slow call from overwriting newer keys
-            Publishers now = Publishers.read(folder).only(allowed.get());
+            Publishers now = Publishers.read(folder, CodeKind.RELEASE, allowed.get());
             synchronized (this) {
                 if (!now.fingerprint().equals(keys)) {
                     verified.clear();

@@ -8,7 +8,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.base.release.ReleaseManifest;
-import org.bowline.update.release.Publishers.Publisher;
+import org.bowline.base.trust.Publishers.Publisher;
 
 /**
  * The result of verifying a release file against this host's publisher keys.

@@ -17,6 +17,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.content.Digest;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.release.ReleaseManifest;
+import org.bowline.base.trust.Publishers;
 import org.bowline.update.release.ReleaseBuilder.Publisher;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
