@@ -21,7 +21,7 @@ import org.bowline.base.json.Json;
  * Messages are compressed independently, so that a leader compresses each one only once for all followers. Thread-safe.
  */
 final class PresenceMessageCodec {
-    static final int MAX_KEYS = 32;
+    static final int MAX_KEYS = 48;
     static final int MAX_KEY = 64; // characters
     static final int MAX_BOOT = 128; // characters
 
