@@ -235,6 +235,9 @@ public final class PodNetwork {
                 .toList();
         values.put("resetLost", down.isEmpty() ? "" : "ip daddr " + set(down) + " " + RESET_API);
         String elsewhere = "ct original " + api + " ip daddr != " + set(targets);
+        List<String> members = spec.controlPlane().stream().map(Peer::address).toList();
+        values.put(
+                "resetRemoved", "ct status dnat ct original " + api + " ip daddr != " + set(members) + " " + RESET_API);
         values.put("resetOthers", spec.isControlPlane() ? elsewhere + " " + RESET_API : "");
         String ofPods = "iifname %s meta l4proto tcp ct original proto-dst %d ".formatted(BRIDGE, NodeSpec.API_PORT);
         values.put("resetOthersForPods", spec.isControlPlane() ? ofPods + elsewhere + " " + RESET_API : "");

@@ -55,7 +55,7 @@ class PodNetworkTest {
     void aWorkerBalancesItsRequestsAcrossTheApiServers() throws Exception {
         assertThat(rules(TestNodes.spec(WORKER), BOTH, Set.of()))
                 .containsPattern("daddr 10.96.0.1 tcp dport \\{ 443, 6443 } dnat .* mod 2 .*192.0.2.1.*192.0.2.2.*6443")
-                .doesNotContain(VIRTUAL_IP + " tcp", "reject", "${");
+                .doesNotContain(VIRTUAL_IP + " tcp", "ip daddr {", "${");
     }
 
     @Test
@@ -79,7 +79,13 @@ class PodNetworkTest {
         Set<String> lost = Set.of(FIRST.address());
 
         assertThat(rules(spec, List.of(SECOND.address()), lost)).contains("{ 192.0.2.1 } tcp dport 6443 reject");
-        assertThat(rules(spec, BOTH, lost)).doesNotContain("reject");
+        assertThat(rules(spec, BOTH, lost)).doesNotContain("ip daddr {");
+    }
+
+    @Test
+    void aWorkerLeavesTheApiServerOfARemovedNode() throws Exception {
+        assertThat(rules(TestNodes.spec(WORKER), BOTH, Set.of()))
+                .contains("daddr 10.96.0.1 ip daddr != { 192.0.2.1, 192.0.2.2 } tcp dport 6443 reject");
     }
 
     @Test
