@@ -14,6 +14,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.settings.Settings;
+import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
@@ -58,7 +59,7 @@ public final class IngressController implements NetworkModule {
         this.kubernetes = kubernetes;
         this.network = network;
         this.settings = settings;
-        reconciler = new IngressReconciler(network);
+        reconciler = new IngressReconciler(kubernetes, network);
     }
 
     @Activate
@@ -112,7 +113,9 @@ public final class IngressController implements NetworkModule {
         KubernetesClient api = kubernetes.api();
         Routing routing = routing();
         ClusterState state = routing.state();
+        String keyId = Sha256.hex(kubernetes.deriveSecrets("id of the site CA").get(0));
         List<?> next = List.of(
+                keyId,
                 routing.settings(),
                 network.ingressImage(),
                 state.ingresses(),

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
 import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ApiCalls;
@@ -37,10 +38,12 @@ import org.bowline.kubernetes.client.api.ObjectIndex;
 final class IngressReconciler {
     static final String DNS_SERVICE = "site-dns";
 
+    private final KubernetesAccess kubernetes;
     private final NetworkAccess network;
     private final Map<String, String> applied = new HashMap<>(); // the last text of each template
 
-    IngressReconciler(NetworkAccess network) {
+    IngressReconciler(KubernetesAccess kubernetes, NetworkAccess network) {
+        this.kubernetes = kubernetes;
         this.network = network;
     }
 
@@ -103,7 +106,7 @@ final class IngressReconciler {
         List<Certificate> certificates = Certificate.list(routing.state());
         Optional<SiteAuthority> authority = hosts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(SiteAuthority.of(network, routing.settings().domain()));
+                : Optional.of(SiteAuthority.of(kubernetes, routing.settings().domain()));
         for (Map.Entry<String, List<Ingress>> entry : hosts.entrySet()) {
             String host = entry.getKey();
             Optional<Certificate> current = Certificate.choose(certificates, host);

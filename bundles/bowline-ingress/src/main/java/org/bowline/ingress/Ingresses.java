@@ -54,7 +54,7 @@ public final class Ingresses implements Routes {
     public IngressStatus status() throws IOException {
         Routing routing = controller.routing();
         String fingerprint =
-                SiteAuthority.of(network, routing.settings().domain()).fingerprint();
+                SiteAuthority.of(kubernetes, routing.settings().domain()).fingerprint();
         return IngressStatus.of(
                 routing,
                 fingerprint,
@@ -65,7 +65,7 @@ public final class Ingresses implements Routes {
 
     /** Returns the certificate of the site's CA in PEM format. */
     public String authority() throws IOException {
-        return SiteAuthority.of(network, controller.settings().domain()).pem();
+        return SiteAuthority.of(kubernetes, controller.settings().domain()).pem();
     }
 
     /** Installs a certificate, which replaces an earlier one with the same names. Blocks on the API server. */

@@ -8,11 +8,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -44,7 +46,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.bc.BcContentSignerBuilder;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.release.Pem;
-import org.bowline.driver.kubernetes.api.NetworkAccess;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 
 /**
  * The site's certificate authority, which can sign only server certificates for one domain (RFC 5280, section
@@ -63,14 +65,19 @@ final class SiteAuthority {
 
     private static final ECNamedDomainParameters CURVE = ECNamedDomainParameters.lookup(SECObjectIdentifiers.secp256r1);
     private static final int SERIAL_BITS = 127;
+    private static final int MAX_PREDECESSORS = 3;
 
     private final ECPrivateKeyParameters key;
     private final X509CertificateHolder certificate;
     private final byte[] encoded;
+    private final String crossCertificates;
 
-    /** @param secret 32 random bytes */
-    SiteAuthority(String domain, byte[] secret) throws IOException {
-        BigInteger scalar = new BigInteger(1, secret)
+    /**
+     * @param secrets 32 random bytes for this authority, and then for each of its predecessors. Each authority signs
+     *     its successor, so that a key rotation does not lock out the browsers that have not imported the new one yet
+     */
+    SiteAuthority(String domain, List<byte[]> secrets) throws IOException {
+        BigInteger scalar = new BigInteger(1, secrets.get(0))
                 .mod(CURVE.getN().subtract(BigInteger.ONE))
                 .add(BigInteger.ONE);
         key = new ECPrivateKeyParameters(scalar, CURVE);
@@ -91,7 +98,7 @@ final class SiteAuthority {
                         Date.from(Instant.parse("9999-12-31T23:59:59Z")),
                         name,
                         publicKey)
-                .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(MAX_PREDECESSORS))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
                 .addExtension(
@@ -100,11 +107,35 @@ final class SiteAuthority {
                         new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicKey))
                 .addExtension(Extension.nameConstraints, true, new NameConstraints(permitted, allAddresses)));
         encoded = certificate.getEncoded();
+        List<byte[]> earlier = secrets.stream().skip(1).limit(MAX_PREDECESSORS).toList();
+        crossCertificates = earlier.isEmpty() ? "" : new SiteAuthority(domain, earlier).crossSign(certificate);
+    }
+
+    /** Returns the chain from a successor to this authority's oldest predecessor, in PEM format. */
+    private String crossSign(X509CertificateHolder successor) throws IOException {
+        X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
+                certificate.getSubject(),
+                successor.getSerialNumber(),
+                successor.getNotBefore(),
+                successor.getNotAfter(),
+                successor.getSubject(),
+                successor.getSubjectPublicKeyInfo());
+        for (ASN1ObjectIdentifier extension : successor.getExtensions().getExtensionOIDs()) {
+            builder.addExtension(successor.getExtension(extension));
+        }
+        // The root's constraints apply to the whole chain. Java 17 throws when it merges those of two certificates.
+        builder.removeExtension(Extension.nameConstraints);
+        builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier());
+        return Pem.text("CERTIFICATE", sign(builder).getEncoded()) + crossCertificates;
+    }
+
+    private AuthorityKeyIdentifier keyIdentifier() {
+        return new BcX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getSubjectPublicKeyInfo());
     }
 
     /** Returns the authority of the cluster. Refused unless this host is a control-plane node. */
-    static SiteAuthority of(NetworkAccess network, String domain) throws IOException {
-        return new SiteAuthority(domain, network.deriveSecret("site CA for " + domain));
+    static SiteAuthority of(KubernetesAccess kubernetes, String domain) throws IOException {
+        return new SiteAuthority(domain, kubernetes.deriveSecrets("site CA for " + domain));
     }
 
     String pem() {
@@ -138,10 +169,7 @@ final class SiteAuthority {
                         Date.from(until),
                         new X500Name("O=Bowline"),
                         SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(pair.getPublic()))
-                .addExtension(
-                        Extension.authorityKeyIdentifier,
-                        false,
-                        new BcX509ExtensionUtils().createAuthorityKeyIdentifier(certificate.getSubjectPublicKeyInfo()))
+                .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier())
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth))
                 .addExtension(
@@ -150,7 +178,7 @@ final class SiteAuthority {
                         new GeneralNames(new GeneralName(GeneralName.dNSName, host))));
         return new Certificate.WithKey(
                 Certificate.of(List.of(host), fingerprint(), from, until),
-                Pem.text("CERTIFICATE", server.getEncoded()),
+                Pem.text("CERTIFICATE", server.getEncoded()) + crossCertificates,
                 Pem.text(
                         "PRIVATE KEY",
                         PrivateKeyInfoFactory.createPrivateKeyInfo(pair.getPrivate())

@@ -19,15 +19,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
 import org.bowline.driver.kubernetes.api.NetworkModule;
 import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.testkit.TestServices;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,9 @@ class IngressReconcilerApiIT implements NetworkAccess {
 
     private final KubernetesClient api = SERVER.client();
     private final String namespace = SERVER.newNamespace();
-    private final IngressReconciler reconciler = new IngressReconciler(this);
+    private final List<byte[]> secrets = new ArrayList<>(List.of(new byte[32]));
+    private final IngressReconciler reconciler = new IngressReconciler(
+            TestServices.proxy(KubernetesAccess.class, (self, method, arguments) -> secrets), this);
     private IngressSettings.Values settings = new IngressSettings.Values(true, "site.internal", false, "");
     private Optional<String> image = Optional.of("traefik:1");
     private Instant now = Instant.now();
@@ -69,11 +72,6 @@ class IngressReconcilerApiIT implements NetworkAccess {
     @Override
     public Optional<String> ingressImage() {
         return image;
-    }
-
-    @Override
-    public byte[] deriveSecret(String purpose) {
-        return Arrays.copyOf(purpose.getBytes(StandardCharsets.UTF_8), 32);
     }
 
     @AfterEach
@@ -113,6 +111,18 @@ class IngressReconcilerApiIT implements NetworkAccess {
                   rules: [{host: %3$s, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: %1$s, port: {number: 80}}}}]}}]
                   %4$s""".formatted(name, namespace, host, fields), Ingress.class))
                 .create();
+    }
+
+    @Test
+    void aKeyRotationReplacesTheCertificates() throws IOException {
+        String host = "shop.site.internal";
+        publish("shop", host, "");
+        settle();
+
+        secrets.add(0, "the secret after a key rotation.".getBytes(StandardCharsets.US_ASCII));
+
+        assertThat(certificateFor(settle(), host).orElseThrow().issuer())
+                .isEqualTo(new SiteAuthority("site.internal", secrets).fingerprint());
     }
 
     private static Optional<Certificate> certificateFor(Routing routing, String host) {
@@ -187,7 +197,8 @@ class IngressReconcilerApiIT implements NetworkAccess {
         assertThat(certificateFor(settle(), "shop.site.internal").orElseThrow().notAfter())
                 .isAfter(first.notAfter());
 
-        Certificate.WithKey own = new SiteAuthority("site.internal", new byte[32]).issue("*.site.internal", now);
+        Certificate.WithKey own =
+                new SiteAuthority("site.internal", List.of(new byte[32])).issue("*.site.internal", now);
         IngressReconciler.write(
                 OwnCertificates.parse(own.chain() + own.key(), now).toSecret(), api);
         assertThat(certifiedHosts(settle())).containsExactly("*.site.internal");

@@ -19,11 +19,13 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bowline.api.RefusedException;
 import org.bowline.base.release.Pem;
+import org.bowline.testkit.CertificateChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SiteAuthorityTest {
     private static final Instant NOW = Instant.now();
 
-    private final SiteAuthority authority = new SiteAuthority("plant.internal", new byte[32]);
+    private final SiteAuthority authority = new SiteAuthority("plant.internal", List.of(new byte[32]));
 
     SiteAuthorityTest() throws IOException {}
 
@@ -59,8 +61,25 @@ class SiteAuthorityTest {
     }
 
     @Test
+    void aClientThatTrustsOneOfThreePredecessorsAcceptsItsCertificates() throws Exception {
+        List<byte[]> secrets =
+                IntStream.range(0, 5).mapToObj(i -> new byte[] {(byte) i}).toList();
+        String chain = new SiteAuthority("plant.internal", secrets)
+                .issue("shop.plant.internal", NOW)
+                .chain();
+
+        for (byte[] secret : secrets.subList(0, 4)) {
+            assertThat(CertificateChains.isTrusted(chain, new SiteAuthority("plant.internal", List.of(secret)).pem()))
+                    .isTrue();
+        }
+        assertThat(CertificateChains.isTrusted(chain, new SiteAuthority("plant.internal", secrets.subList(4, 5)).pem()))
+                .isFalse();
+    }
+
+    @Test
     void theSameSecretGivesTheSameCertificate() throws IOException {
-        assertThat(new SiteAuthority("plant.internal", new byte[32]).pem()).isEqualTo(authority.pem());
+        assertThat(new SiteAuthority("plant.internal", List.of(new byte[32])).pem())
+                .isEqualTo(authority.pem());
     }
 
     @Test
@@ -78,7 +97,7 @@ class SiteAuthorityTest {
         assertThat(authority.isCurrent(issued, NOW.plus(Duration.ofDays(200)))).isTrue();
         assertThat(authority.isCurrent(issued, NOW.plus(Duration.ofDays(280)))).isFalse();
         assertThat(authority.isCurrent(issued, NOW.minus(Duration.ofDays(8)))).isFalse();
-        assertThat(new SiteAuthority("other.internal", new byte[32]).isCurrent(issued, NOW))
+        assertThat(new SiteAuthority("other.internal", List.of(new byte[32])).isCurrent(issued, NOW))
                 .isFalse();
     }
 

@@ -25,16 +25,19 @@ import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.controller.Attempts;
 import org.bowline.driver.kubernetes.controller.ClusterController;
 import org.bowline.driver.kubernetes.controller.Detours;
+import org.bowline.driver.kubernetes.controller.KeyCleanup;
 import org.bowline.driver.kubernetes.controller.LostHosts;
 import org.bowline.driver.kubernetes.controller.NodeRemoval;
 import org.bowline.driver.kubernetes.drain.KubernetesDrainer;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
+import org.bowline.driver.kubernetes.model.KeyState;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.node.LocalNode;
+import org.bowline.driver.kubernetes.pki.KeyRotation;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.StatusRules;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -51,10 +54,13 @@ final class ActiveNode implements PathChecks.Source {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     /** What other modules can see of the nodes. */
-    private record Topology(List<KubernetesAccess.Node> nodes, boolean servesApi) {}
+    private record Topology(
+            List<KubernetesAccess.Node> nodes,
+            boolean servesApi,
+            @Nullable KeyState keys) {}
 
     /** What the controllers depend on, in addition to the topology and the cached objects. */
-    private record Intent(NodeSpec spec, long groupRevision) {}
+    private record Intent(NodeSpec spec, long groupRevision, boolean keyCleanupDue) {}
 
     private final LocalNode node;
     private final NodeNetwork network;
@@ -66,6 +72,7 @@ final class ActiveNode implements PathChecks.Source {
     private final PathChecks checks;
     private final Authorization authorization; // guarded by the driver's lock
     private final Attempts attempts = new Attempts();
+    private final KeyCleanup keyCleanup = new KeyCleanup();
     private final ReconcileLoop networkLoop = new ReconcileLoop("bowline-kubernetes-network", this::networkRound);
     private final ReconcileLoop controlLoop = new ReconcileLoop("bowline-kubernetes-control", this::controlRound);
     private final ReconcileLoop etcdLoop = new ReconcileLoop("bowline-kubernetes-etcd", new EtcdSchedule(this)::round);
@@ -155,12 +162,13 @@ final class ActiveNode implements PathChecks.Source {
     }
 
     private void announceChanges(NodeSpec now) {
-        Topology topology = new Topology(nodes(), servesApi());
+        Topology topology =
+                new Topology(nodes(), servesApi(), reports().keysOf(now.self()).ring());
         if (!topology.equals(lastTopology)) {
             lastTopology = topology;
             changes.notifyListeners();
         }
-        Intent intent = new Intent(now, group.view().revision());
+        Intent intent = new Intent(now, group.view().revision(), node.keys().isCleanupDue());
         if (!intent.equals(lastIntent)) {
             lastIntent = intent;
             controlLoop.wake();
@@ -180,11 +188,29 @@ final class ActiveNode implements PathChecks.Source {
         try {
             // The client is taken first, so that objects from before a recovery never meet the client from after it.
             KubernetesClient api = api();
-            return controller.reconcile(now, network.lost(), state(), api);
+            ClusterState state = state();
+            boolean reconciled = controller.reconcile(now, network.lost(), state, api);
+            return !state.isStale() && cleanUpKeys(now, state, api) && reconciled;
         } catch (RefusedException e) {
             LOG.debug("The controllers are waiting for the API server", e);
             return false;
         }
+    }
+
+    private boolean cleanUpKeys(NodeSpec now, ClusterState state, KubernetesClient api) {
+        KeyRotation.Cleanup cleanup = ring -> keyCleanup.run(ring.current(), workingNodes(now), state, api);
+        return attempts.runWithBackoff(
+                "remove the replaced keys", () -> node.keys().cleanIfDue(cleanup));
+    }
+
+    /** Workers are left out, so that none of them can keep a rotation open. */
+private List<String> workingNodes(NodeSpec now) {
+NodeReports.Snapshot reports = reports();
+return now.controlPlane().stream()
+                .filter(peer -> reports.of(peer).leaseRenewed()
+                        && reports.of(peer).problem().isEmpty())
+                .map(Peer::name)
+                .toList();
     }
 
     private boolean servesApi() {

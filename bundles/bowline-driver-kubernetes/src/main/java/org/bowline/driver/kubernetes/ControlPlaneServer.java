@@ -53,13 +53,13 @@ public final class ControlPlaneServer implements ProtocolHandler {
                 VolumeProbe.run(request.argument(String.class));
                 yield true;
             }
-            case KEYS -> self.node().keys();
+            case KEYS -> self.node().keys().ring();
             case SIGN -> {
                 NodeCredentials.SigningRequest signing = request.argument(NodeCredentials.SigningRequest.class);
                 if (!peer.name().equals(signing.name()) || !peer.address().equals(signing.address())) {
                     throw new IOException("the node's new name or address is not known here yet");
                 }
-                yield self.node().keys().issue(peer, signing.publicKey());
+                yield self.node().keys().ring().issue(peer, signing.publicKey());
             }
             case ADD_MEMBER -> {
                 Etcd etcd = etcd(self, request);

@@ -5,14 +5,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Group;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.rest.Accounts;
-import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.access.KubeconfigBindings;
 import org.bowline.driver.kubernetes.access.KubeconfigList;
@@ -84,12 +82,8 @@ public final class KubeconfigController {
 
     private void sweep(String cluster) throws IOException {
         if (group.view().leads() && !store.read(cluster).items().isEmpty()) {
-            sweeper.sweep(cluster, trustedIssuers(), Instant.now());
+            sweeper.sweep(cluster, node().node().keys().ring().replacedIds(), Instant.now());
         }
-    }
-
-    private Set<String> trustedIssuers() throws IOException {
-        return Set.of(Sha256.hex(node().node().keys().ca().certificate()));
     }
 
     private void bind(String cluster) throws IOException {

@@ -10,7 +10,6 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Group;
-import org.bowline.base.hash.Sha256;
 import org.bowline.base.release.Pem;
 import org.bowline.driver.kubernetes.access.Grant;
 import org.bowline.driver.kubernetes.access.IssuedKubeconfig;
@@ -18,6 +17,8 @@ import org.bowline.driver.kubernetes.access.KubeconfigBindings;
 import org.bowline.driver.kubernetes.access.KubeconfigRequest;
 import org.bowline.driver.kubernetes.access.KubeconfigStore;
 import org.bowline.driver.kubernetes.pki.CertificateAuthority;
+import org.bowline.driver.kubernetes.pki.ClusterKeys;
+import org.bowline.driver.kubernetes.pki.KeyRing;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -99,13 +100,18 @@ public final class Kubeconfigs {
 
     private NewKubeconfig create(Grant grant, Actor actor, @Nullable String account) throws IOException {
         ActiveNode self = driver.controlPlane();
-        CertificateAuthority ca = self.node().keys().ca();
+        KeyRing keys = self.node().keys().ring();
+        CertificateAuthority ca = keys.current().ca();
         KubeconfigBindings bindings = new KubeconfigBindings(self.api());
         List<String> warnings = new ArrayList<>(bindings.prepareNamespaces(grant));
         grant.scopeWarning().ifPresent(warnings::add);
+        if (!keys.state().isFinalFor(self.spec().secretHash())) {
+            warnings.add("The cluster's keys are being replaced. Create the kubeconfig again when that has completed.");
+        }
         var owner = new IssuedKubeconfig.Owner(
                 actor.name(), account, self.spec().self().host());
-        IssuedKubeconfig issued = store.add(cluster(), grant, owner, Sha256.hex(ca.certificate()), actor);
+        IssuedKubeconfig issued =
+                store.add(cluster(), grant, owner, keys.current().id(), actor);
         try {
             bindings.grant(issued);
         } catch (IOException e) {
@@ -117,7 +123,7 @@ public final class Kubeconfigs {
                 self.spec().assignment().name(),
                 issued.id(),
                 self.spec().publicApi(),
-                ca.pem(),
+                keys.bundle(ClusterKeys::ca),
                 ca.issueUntil(pair.getPublic().getEncoded(), issued.user(), grant.expiresAt()),
                 Pem.text("PRIVATE KEY", pair.getPrivate().getEncoded()));
         return new NewKubeconfig(issued.id(), file, warnings);

@@ -11,13 +11,13 @@ import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.file.AtomicFiles;
-import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots;
-import org.bowline.driver.kubernetes.pki.ClusterKeys;
+import org.bowline.driver.kubernetes.pki.KeyRing;
+import org.bowline.driver.kubernetes.pki.KeyRingFile;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -80,7 +80,7 @@ public final class KubernetesBackupPart implements BackupPart {
             try {
                 Files.move(snapshots.file(snapshots.take("backup").name()), file, StandardCopyOption.REPLACE_EXISTING);
                 archive.copy(ETCD);
-                archive.add(KEYS, Json.bytes(self.node().keys()));
+                archive.add(KEYS, Json.bytes(self.node().keys().ring()));
                 Path address = self.node().paths().lastPodAddress();
                 if (Files.exists(address)) {
                     archive.add(POD_ADDRESS, Files.readAllBytes(address));
@@ -95,7 +95,7 @@ public final class KubernetesBackupPart implements BackupPart {
     public void prepareRestore(Path directory, HostId host) throws IOException {
         if (Files.exists(directory)
                 && (Files.size(directory.resolve(ETCD)) == 0
-                        || Json.parse(Files.readString(directory.resolve(KEYS)), ClusterKeys.class)
+                        || Json.parse(Files.readString(directory.resolve(KEYS)), KeyRing.class)
                                 .isEmpty())) {
             throw new IOException(directory + " is damaged");
         }
@@ -112,7 +112,9 @@ public final class KubernetesBackupPart implements BackupPart {
         if (!group.view().voters().equals(Set.of(group.view().self()))) { // never roll back a cluster that has survived
             throw new NotReadyException("The site restore is waiting for this host to take over");
         }
-        new StateFile(paths.keys()).write(Files.readAllBytes(directory.resolve(KEYS)));
+        // With a new cluster secret, the backup's keys are never accepted. They may have been replaced since.
+        KeyRing saved = Json.MAPPER.readValue(Files.readAllBytes(directory.resolve(KEYS)), KeyRing.class);
+        new KeyRingFile(paths).offer(saved.finalFor(spec.secretHash()));
         if (Files.exists(directory.resolve(POD_ADDRESS))) {
             Files.createDirectories(paths.lastPodAddress().getParent());
             AtomicFiles.replace(paths.lastPodAddress(), Files.readAllBytes(directory.resolve(POD_ADDRESS)));

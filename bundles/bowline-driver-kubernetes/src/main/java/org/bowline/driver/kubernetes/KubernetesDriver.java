@@ -33,10 +33,9 @@ import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
 import org.bowline.api.identity.Host;
-import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.Peers;
 import org.bowline.api.peers.Presence;
-import org.bowline.api.peers.PresenceReport;
+import org.bowline.api.plan.Plan;
 import org.bowline.base.file.StateFile;
 import org.bowline.driver.kubernetes.client.ApiConnection;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
@@ -45,12 +44,10 @@ import org.bowline.driver.kubernetes.controller.Addons;
 import org.bowline.driver.kubernetes.controller.ClusterController;
 import org.bowline.driver.kubernetes.controller.ImagesInUse;
 import org.bowline.driver.kubernetes.controller.NodeRemoval;
-import org.bowline.driver.kubernetes.model.ClusterConfig;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
-import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.NetworkModules;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.network.ReservedPorts;
@@ -61,6 +58,7 @@ import org.bowline.driver.kubernetes.node.NodeHealth;
 import org.bowline.driver.kubernetes.node.RecoveryState;
 import org.bowline.driver.kubernetes.node.Repairs;
 import org.bowline.driver.kubernetes.node.SystemImages;
+import org.bowline.driver.kubernetes.pki.RotationPlan;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.registry.api.ImageRegistry;
@@ -161,13 +159,7 @@ public final class KubernetesDriver implements RoleDriver {
 
     @Override
     public List<ClusterParameter> parameters() {
-        try {
-            return ClusterConfig.form(
-                    Lan.routes().stream().map(Lan.Route::target).toList());
-        } catch (IOException e) {
-            LOG.debug("Cannot read the routing table; the plan checks the default ranges on each host", e);
-            return ClusterConfig.form(List.of());
-        }
+        return HostChecks.parameters();
     }
 
     @Override
@@ -179,10 +171,8 @@ public final class KubernetesDriver implements RoleDriver {
 
     @Override
     public Preflight check(Placement planned) throws IOException {
-        PresenceReport own =
-                controlPlane.reports().presence().reports().get(planned.self().host());
         return new HostChecks(planned, bundles)
-                .run(cluster(), Optional.ofNullable(own).flatMap(ClockDifference::of));
+                .run(cluster(), controlPlane.reports().clockOf(planned.self()));
     }
 
     @Override
@@ -222,7 +212,7 @@ public final class KubernetesDriver implements RoleDriver {
             problem = Optional.of(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
         }
         RoleState state = health.update(
-                List.of(assignment.content(), epoch),
+                List.of(assignment.content(), epoch, local.keys().applied()),
                 problem,
                 broken || local.isCrashing() || active.checks().hasLastingFailure(),
                 spec.isControlPlane() ? Map.of("api", spec.publicApi()) : Map.of());
@@ -315,6 +305,16 @@ public final class KubernetesDriver implements RoleDriver {
                 .filter(self ->
                         self.spec().isControlPlane() && self.statusSource().isEmpty())
                 .map(self -> self.status().summary());
+    }
+
+    @Override
+    public Optional<Plan> planKeyRotation() {
+        return Optional.of(RotationPlan.create());
+    }
+
+    @Override
+    public Optional<String> keyRotation() {
+        return Optional.ofNullable(node).flatMap(local -> local.keys().progress());
     }
 
     @Override

@@ -114,13 +114,8 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
     }
 
     @Override
-    public byte[] deriveSecret(String purpose) throws IOException {
-        return driver.controlPlane().node().keys().derive(purpose);
-    }
-
-    @Override
     public List<byte[]> deriveSecrets(String purpose) throws IOException {
-        return List.of(deriveSecret(purpose));
+        return driver.controlPlane().node().keys().ring().derive(purpose);
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The record of a kubeconfig. It contains no secret.
  *
  * @param id sorts after the ids of all earlier kubeconfigs
- * @param issuer the SHA-256 fingerprint of the CA that signed the certificate
+ * @param issuer the id of the keys that signed the certificate
  */
 public record IssuedKubeconfig(String id, Grant grant, Owner owner, String issuer) {
     static final String USER_PREFIX = "bowline:kubeconfig:";

@@ -56,11 +56,11 @@ public final class KubeconfigSweeper {
     /**
      * Removes the records on a leader. Blocks on the commits.
      *
-     * @param issuers the fingerprints of the CAs that the cluster trusts
+     * @param replacedKeys the ids of the keys that were rotated out. A node that was off does not know the newest keys
      */
-    public void sweep(String cluster, Set<String> issuers, Instant now) throws IOException {
+    public void sweep(String cluster, Set<String> replacedKeys, Instant now) throws IOException {
         for (IssuedKubeconfig kubeconfig : store.read(cluster).items()) {
-            Optional<String> cause = whyEnded(kubeconfig, issuers, now);
+            Optional<String> cause = whyEnded(kubeconfig, replacedKeys, now);
             if (cause.isPresent()) {
                 store.remove(cluster, kubeconfig.id(), Actor.SYSTEM);
                 String detail = "The kubeconfig %s of %s has ended, because %s"
@@ -70,12 +70,12 @@ public final class KubeconfigSweeper {
         }
     }
 
-    private Optional<String> whyEnded(IssuedKubeconfig kubeconfig, Set<String> issuers, Instant now) {
+    private Optional<String> whyEnded(IssuedKubeconfig kubeconfig, Set<String> replacedKeys, Instant now) {
         IssuedKubeconfig.Owner owner = kubeconfig.owner();
         if (kubeconfig.grant().hasExpired(now)) {
             return Optional.of("it has expired");
         }
-        if (!issuers.contains(kubeconfig.issuer())) {
+        if (replacedKeys.contains(kubeconfig.issuer())) {
             return Optional.of("the cluster's CA was replaced");
         }
         if (!owner.belongsToGroup() && group.view().member(owner.host()).isEmpty()) {

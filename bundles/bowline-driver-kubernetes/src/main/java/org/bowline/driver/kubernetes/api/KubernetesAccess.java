@@ -56,8 +56,9 @@ public interface KubernetesAccess {
 
     /**
      * Derives 32 secret bytes from each set of keys that the cluster has had or is about to use. The first secret is
-     * the current one, and a key rotation replaces it. All control-plane nodes have the same secrets, and so has a site
-     * backup. They are deleted with the cluster. Listeners are {@linkplain #watch notified} of changes.
+     * the current one, and a key rotation replaces it. The earlier ones follow from new to old. All control-plane nodes
+     * have the same secrets, and so has a site backup. They are deleted with the cluster. Listeners are
+     * {@linkplain #watch notified} of changes.
      */
     List<byte[]> deriveSecrets(String purpose) throws IOException;
 

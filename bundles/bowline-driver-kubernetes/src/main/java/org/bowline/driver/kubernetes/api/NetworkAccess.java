@@ -29,10 +29,4 @@ public interface NetworkAccess {
 
     /** Returns the name of the Traefik image, or empty if the cluster's Kubernetes bundle has none. */
     Optional<String> ingressImage() throws IOException;
-
-    /**
-     * Derives 32 secret bytes from the cluster's keys. They are the same on all control-plane nodes, and after any
-     * restore of the cluster.
-     */
-    byte[] deriveSecret(String purpose) throws IOException;
 }

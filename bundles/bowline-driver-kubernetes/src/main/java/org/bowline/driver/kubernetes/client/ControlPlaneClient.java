@@ -71,9 +71,15 @@ public record ControlPlaneClient(Peers peers, NodeReports reports) {
      * @throws NotReadyException if none does; the message includes the first error
      */
     public <T> T call(NodeSpec spec, Operation operation, Object argument, Class<T> type) throws NotReadyException {
+        return callAny(spec.otherControlPlane(), operation, argument, type);
+    }
+
+    /** Like {@link #call(NodeSpec, Operation, Object, Class)}, but tries only the given nodes. */
+    public <T> T callAny(List<Peer> nodes, Operation operation, Object argument, Class<T> type)
+            throws NotReadyException {
         List<String> errors = new ArrayList<>();
-        for (Peer node : spec.controlPlane()) {
-            if (!node.host().equals(spec.self().host()) && reports.snapshot().isReachable(node)) {
+        for (Peer node : nodes) {
+            if (reports.snapshot().isReachable(node)) {
                 try {
                     return new Rpc(peers, PROTOCOL).call(node.host(), operation, argument, type);
                 } catch (IOException e) {

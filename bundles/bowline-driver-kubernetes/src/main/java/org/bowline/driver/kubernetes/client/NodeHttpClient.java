@@ -54,7 +54,7 @@ public final class NodeHttpClient implements Closeable {
     /**
      * @param base the URL that paths are relative to
      * @param directory contains the certificates and {@code node.key}
-     * @param ca the file name of the server's CA certificate
+     * @param ca the file name of the CA certificates that are accepted for the server
      * @param certificate the file name of the client certificate
      */
     public NodeHttpClient(String base, Path directory, String ca, String certificate) throws IOException {
@@ -73,12 +73,13 @@ public final class NodeHttpClient implements Closeable {
             byte[] key = Pem.read(directory.resolve("node.key"), "PRIVATE KEY");
             KeyStore store = KeyStore.getInstance("JKS"); // PKCS12 would spend a second on deriving keys
             store.load(null, null);
-            store.setCertificateEntry("ca", certificate(directory.resolve(ca)));
+            for (Certificate authority : certificates(directory.resolve(ca))) {
+                store.setCertificateEntry("ca-" + store.size(), authority);
+            }
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(store);
             PrivateKey privateKey = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
-            store.setKeyEntry(
-                    "client", privateKey, new char[0], new Certificate[] {certificate(directory.resolve(certificate))});
+            store.setKeyEntry("client", privateKey, new char[0], certificates(directory.resolve(certificate)));
             KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(store, new char[0]);
             SSLContext context = SSLContext.getInstance("TLS");
@@ -89,9 +90,11 @@ public final class NodeHttpClient implements Closeable {
         }
     }
 
-    private static Certificate certificate(Path file) throws IOException, GeneralSecurityException {
+    private static Certificate[] certificates(Path file) throws IOException, GeneralSecurityException {
         try (InputStream in = Files.newInputStream(file)) {
-            return CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(in)
+                    .toArray(Certificate[]::new);
         }
     }
 

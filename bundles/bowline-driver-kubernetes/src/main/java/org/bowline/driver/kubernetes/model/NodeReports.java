@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.peers.ClockDifference;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
@@ -26,6 +27,7 @@ public final class NodeReports {
     private static final String RECOVERY = "kubernetes-recovery";
     private static final String CHECKS = "kubernetes-checks";
     private static final String FLAGS = "kubernetes-flags";
+    private static final String KEYS = "kubernetes-keys";
     private static final int MAX_PROBLEM = 200; // characters
 
     private final Presence presence;
@@ -80,6 +82,10 @@ public final class NodeReports {
         presence.publish(FLAGS, Json.bytes(flags));
     }
 
+    public void publish(KeyReport keys) {
+        presence.publish(KEYS, Json.bytes(keys));
+    }
+
     public void publish(CheckReport checks) {
         presence.publish(CHECKS, Json.bytes(checks));
     }
@@ -94,6 +100,7 @@ public final class NodeReports {
         presence.publish(KEY, new byte[0]);
         presence.publish(RECOVERY, new byte[0]);
         presence.publish(FLAGS, new byte[0]);
+        presence.publish(KEYS, new byte[0]);
     }
 
     /** Publishes the virtual IP that this node holds, or an empty string. */
@@ -104,6 +111,11 @@ public final class NodeReports {
     /** Publishes the epoch of the latest recovery after which this node's API server has responded. */
     public void publishEpoch(long epoch) {
         presence.publish(EPOCH, Long.toString(epoch).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Returns the difference between a host's clock and its leader's, if the host has reported it. */
+    public Optional<ClockDifference> clockOf(Peer node) {
+        return Optional.ofNullable(presence.reports().get(node.host())).flatMap(ClockDifference::of);
     }
 
     /** Returns the current reports. This copies the presence table, so use one snapshot for related lookups. */
@@ -129,6 +141,10 @@ public final class NodeReports {
             return read(node, FLAGS, FlagReport.class)
                     .filter(report -> report.fingerprint() != desired.fingerprint())
                     .isPresent();
+        }
+
+        public KeyReport keysOf(Peer node) {
+            return read(node, KEYS, KeyReport.class).orElse(KeyReport.NONE);
         }
 
         public CheckReport checksOf(Peer node) {

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.model;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.hash.Sha256;
 
 /**
  * The desired state of this node.
@@ -101,6 +103,19 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE && Subnet.isAddress(node.address()))
                 .sorted(Comparator.comparing(this::isLeaving).thenComparing(Peer::number))
                 .toList();
+    }
+
+    /** Like {@link #controlPlane}, without this node. */
+    public List<Peer> otherControlPlane() {
+        return controlPlane().stream()
+                .filter(node -> !node.host().equals(self().host()))
+                .toList();
+    }
+
+    /** Identifies the cluster secret. The cluster's keys are replaced whenever it changes. */
+    public String secretHash() {
+        return Sha256.hex(assignment.secret().getBytes(StandardCharsets.US_ASCII))
+                .substring(0, 16);
     }
 
     public boolean isLeaving(Peer node) {

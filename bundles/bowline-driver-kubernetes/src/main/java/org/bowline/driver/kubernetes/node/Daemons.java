@@ -56,6 +56,11 @@ final class Daemons {
                 .findFirst();
     }
 
+    /** Returns whether all daemons of a role are {@linkplain Daemon#isUpToDate up to date}. */
+    boolean areUpToDate(NodeRole role) {
+        return Components.of(role).stream().allMatch(this::isUpToDate);
+    }
+
     /** See {@link Daemon#isUpToDate}. */
     boolean isUpToDate(String name) {
         return get(name).isUpToDate();

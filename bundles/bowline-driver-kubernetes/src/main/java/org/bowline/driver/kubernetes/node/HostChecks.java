@@ -19,6 +19,7 @@ import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.Preflight;
@@ -36,9 +37,12 @@ import org.bowline.driver.kubernetes.model.Subnet;
 import org.bowline.driver.kubernetes.network.HostProbe;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.spi.shell.CommandOutput;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks whether this host can run a planned node. Changes nothing, and blocks for about a second. Single use. */
 public final class HostChecks {
+    private static final Logger LOG = LoggerFactory.getLogger(HostChecks.class);
     private static final RefusalType NOT_ROOT =
             type("kubernetes-needs-root", "Kubernetes needs an agent that runs as root", HostManagement.FIX);
     private static final RefusalType ARCHITECTURE = type(
@@ -92,6 +96,17 @@ public final class HostChecks {
     public HostChecks(Placement planned, Bundles bundles) {
         this.planned = planned;
         this.bundles = bundles;
+    }
+
+    /** Returns the cluster's parameters, with default ranges that this host does not route elsewhere. */
+    public static List<ClusterParameter> parameters() {
+        try {
+            return ClusterConfig.form(
+                    Lan.routes().stream().map(Lan.Route::target).toList());
+        } catch (IOException e) {
+            LOG.debug("Cannot read the routing table; the plan checks the default ranges on each host", e);
+            return ClusterConfig.form(List.of());
+        }
     }
 
     private static RefusalType type(String code, String title, String fix) {

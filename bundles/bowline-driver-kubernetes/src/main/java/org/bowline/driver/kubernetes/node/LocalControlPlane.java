@@ -122,8 +122,11 @@ public final class LocalControlPlane {
         upgrade.reset();
     }
 
-    /** @param progress publishes the node's state with an activity that is about to block */
-    Outcome run(NodeSpec spec, RecoveryState recovery, CommandLines commands, Consumer<String> progress)
+    /**
+     * @param keys identifies the keys in the configuration, which the daemons read only when they start
+     * @param progress publishes the node's state with an activity that is about to block
+     */
+    Outcome run(NodeSpec spec, RecoveryState recovery, CommandLines commands, String keys, Consumer<String> progress)
             throws IOException {
         Optional<Recovery> due = dueRecovery(spec, recovery);
         if (due.isPresent()) {
@@ -140,7 +143,7 @@ public final class LocalControlPlane {
         try {
             ofMember = prepareMember(spec);
             etcdState = ofMember.isPresent() ? EtcdState.DAMAGED : EtcdState.UNKNOWN;
-            stored = daemons.get("etcd").run(commands, "", () -> checkEtcd(spec));
+            stored = daemons.get("etcd").run(commands, keys, () -> checkEtcd(spec));
         } catch (NotReadyException e) { // the node's pods need not wait for its admission
             roundFailed(spec, recovery);
             ofMember = Optional.of(String.valueOf(e.getMessage()));
@@ -148,9 +151,9 @@ public final class LocalControlPlane {
         reportedRecoveries.update(spec);
         Optional<String> superseded = reportedRecoveries.checkSuperseded(spec, recovery, member.epoch());
         boolean served =
-                runIf(stored && superseded.isEmpty(), "kube-apiserver", commands, NodeSpec.LOCAL_API + "/readyz");
-        runIf(served, "kube-controller-manager", commands, "https://127.0.0.1:10257/healthz");
-        runIf(served, "kube-scheduler", commands, "https://127.0.0.1:10259/healthz");
+                runIf(stored && superseded.isEmpty(), "kube-apiserver", commands, keys, NodeSpec.LOCAL_API + "/readyz");
+        runIf(served, "kube-controller-manager", commands, keys, "https://127.0.0.1:10257/healthz");
+        runIf(served, "kube-scheduler", commands, keys, "https://127.0.0.1:10259/healthz");
         // A takeover can bring back a recovery that this node skips. The workers must not restart for that one.
         if (served && member.isCurrent(recovery.epoch())) {
             reports.publishEpoch(recovery.epoch());
@@ -175,8 +178,9 @@ public final class LocalControlPlane {
         databaseDamaged = false;
     }
 
-    private boolean runIf(boolean allowed, String name, CommandLines commands, String health) throws IOException {
-        return daemons.runIf(allowed, name, commands, "", clients.probe(health));
+    private boolean runIf(boolean allowed, String name, CommandLines commands, String keys, String health)
+            throws IOException {
+        return daemons.runIf(allowed, name, commands, keys, clients.probe(health));
     }
 
     private void stopDaemons() throws IOException {

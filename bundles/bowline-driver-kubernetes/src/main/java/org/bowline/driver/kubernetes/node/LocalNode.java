@@ -25,7 +25,8 @@ import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
 import org.bowline.driver.kubernetes.network.PodNetwork;
-import org.bowline.driver.kubernetes.pki.ClusterKeys;
+import org.bowline.driver.kubernetes.pki.KeyRingFile;
+import org.bowline.driver.kubernetes.pki.KeyRotation;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,7 @@ public final class LocalNode {
     private final NodeNetwork network;
     private final NodeReports reports;
     private final Repairs repairs;
-    private final NodeCredentials credentials;
+    private final KeyRotation keys;
     private final Installation installation;
     private final FlagRollout flags;
     private final DisplacedPods displacedPods = new DisplacedPods();
@@ -80,7 +81,8 @@ public final class LocalNode {
         this.repairs = repairs;
         paths = bundles.paths();
         reports = others.reports();
-        credentials = new NodeCredentials(paths, others);
+        KeyRingFile ring = new KeyRingFile(paths);
+        keys = new KeyRotation(ring, new NodeCredentials(ring, others), reports, System::nanoTime);
         installation = new Installation(bundles);
         flags = new FlagRollout(paths, reports, repairs, System::nanoTime);
         runtime = new ContainerRuntime(paths);
@@ -117,6 +119,7 @@ public final class LocalNode {
             daemons.checkAgain();
             publish(spec, String.valueOf(e.getMessage()));
             flags.observe(spec, Optional.of(String.valueOf(e.getMessage())), isCrashing(), daemons::isUpToDate);
+            keys.observe(spec, false, network.lost());
             throw e;
         }
         if (ofComponents.isPresent()) {
@@ -126,6 +129,8 @@ public final class LocalNode {
         publish(spec, controlPlane.checkForgotten(recovery).orElse(reported.orElse("")));
         Optional<String> problem = ofComponents.or(checks::verify);
         flags.observe(spec, ofPods.or(() -> problem), isCrashing() || ofPods.isPresent(), daemons::isUpToDate);
+        keys.observe(
+                spec, ofComponents.isEmpty() && daemons.areUpToDate(spec.self().role()), network.lost());
         if (problem.isEmpty()) {
             installation.deleteOtherVersions();
         }
@@ -153,7 +158,7 @@ public final class LocalNode {
         Lan lan = network.update(spec);
         restartAfterClockJump();
         if (spec.bootstraps()) {
-            credentials.update(spec); // the other nodes are waiting for the keys
+            keys.prepare(spec); // the other nodes are waiting for the keys
         }
         Bundles.Programs programs = installation.unpack(spec);
         NodeConfiguration files = NodeConfiguration.of(spec, paths, lan, installation.images(), registry);
@@ -161,13 +166,13 @@ public final class LocalNode {
         runtime.prepare();
         files.write(network.modules().installPlugins());
         boolean containerd = daemons.get("containerd").run(commands, files.containerd(), runtime::problem);
-        credentials.update(spec);
+        keys.prepare(spec);
         clients.connect(spec);
         Optional<String> noLocalApi = Optional.empty();
         Optional<String> noApi;
         if (spec.isControlPlane()) {
-            LocalControlPlane.Outcome local =
-                    controlPlane.run(spec, recovery, commands, activity -> publish(spec, activity));
+            LocalControlPlane.Outcome local = controlPlane.run(
+                    spec, recovery, commands, keys.applied().forControlPlane(), activity -> publish(spec, activity));
             noLocalApi = local.noApi();
             network.allowOtherApi(!local.superseded() && isCurrent(recovery));
             boolean usesAnother = noLocalApi.isPresent() && canUseAnotherApi(spec);
@@ -218,7 +223,7 @@ public final class LocalNode {
 
     /**
      * Returns whether the pods of a control-plane node can run although its own etcd or API server is down. During an
-     * upgrade they wait, because a kubelet must not be newer than its API server.
+     * upgrade they wait, because a kubelet must not be newer than its API server. 
      */
     private boolean canUseAnotherApi(NodeSpec spec) throws IOException {
         boolean upgrading = !daemons.get("kubelet")
@@ -243,10 +248,10 @@ public final class LocalNode {
             Files.delete(PodNetwork.RULES_FLUSHED);
         }
         // After a recovery, the kubelet and kube-proxy must discard what they have cached.
-        String epoch = Long.toString(recovery.epoch());
+        String inputs = recovery.epoch() + " " + keys.applied().forKubelet();
         Daemon.Probe kubelet = clients.probe("http://127.0.0.1:10248/healthz");
-        daemons.runIf(containerd && api, "kubelet", commands, epoch + files.kubelet(), kubelet);
-        daemons.runIf(api, "kube-proxy", commands, epoch, clients.proxyProbe());
+        daemons.runIf(containerd && api, "kubelet", commands, inputs + files.kubelet(), kubelet);
+        daemons.runIf(api, "kube-proxy", commands, inputs, clients.proxyProbe());
     }
 
     /** A new kube-proxy rewrites its rules without interrupting the Services that work. */
@@ -374,8 +379,8 @@ public final class LocalNode {
         return clients.etcd();
     }
 
-    public ClusterKeys keys() throws IOException {
-        return credentials.keys().orElseThrow(() -> new NotReadyException("The cluster's keys are not available yet"));
+    public KeyRotation keys() {
+        return keys;
     }
 
     public LocalControlPlane controlPlane() {

@@ -17,28 +17,29 @@ import org.jspecify.annotations.Nullable;
 final class NodeClients {
     private final NodePaths paths;
     private @Nullable NodeHttpClient http;
-    private String nodeName = ""; // the certificate names the node
+    private String credentials = ""; // the kubelet's kubeconfig, which changes with all other certificates
     private volatile @Nullable Etcd etcd;
 
     NodeClients(NodePaths paths) {
         this.paths = paths;
     }
 
-    /** Creates the clients, and replaces one whose certificate is outdated. The certificates must have been issued. */
+    /**
+     * Creates the clients, and replaces them if the certificates have changed. The certificates must have been issued.
+     */
     void connect(NodeSpec spec) throws IOException {
-        if (spec.isControlPlane() && etcd == null) {
+        String current = Files.readString(NodePaths.CONFIG.resolve("kubelet.conf"));
+        if (current.equals(credentials)) {
+            return;
+        }
+        close();
+        if (spec.isControlPlane()) {
             Files.deleteIfExists(paths.root().resolve("admin.conf"));
             Files.createSymbolicLink(paths.root().resolve("admin.conf"), NodePaths.ADMIN_KUBECONFIG);
             etcd = new Etcd(new NodeHttpClient(Etcd.URL, NodePaths.CONFIG, "etcd-ca.crt", "etcd.crt"));
         }
-        if (!nodeName.equals(spec.self().name())) {
-            NodeHttpClient previous = http;
-            http = new NodeHttpClient(spec.kubeletApi(), NodePaths.CONFIG, "ca.crt", "kubelet.crt");
-            nodeName = spec.self().name();
-            if (previous != null) {
-                previous.close();
-            }
-        }
+        http = new NodeHttpClient(spec.kubeletApi(), NodePaths.CONFIG, "ca.crt", "kubelet.crt");
+        credentials = current;
     }
 
     /** Returns the client for the API server and for health checks. Requires {@link #connect}. */

@@ -17,6 +17,7 @@ import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -49,11 +50,34 @@ public record CertificateAuthority(byte[] certificate, byte[] key) {
         KeyPair keys = newKeyPair();
         X500Name subject = name(name, List.of());
         byte[] key = keys.getPrivate().getEncoded();
-        X509v3CertificateBuilder builder = builder(
-                        subject, subject, keys.getPublic().getEncoded(), UNTIL)
+        return new CertificateAuthority(
+                sign(authority(subject, subject, keys.getPublic().getEncoded()), key), key);
+    }
+
+    /**
+     * Returns a certificate in PEM format with which a client that trusts this authority also accepts its successor.
+     */
+    String crossSign(CertificateAuthority successor) throws IOException {
+        X509CertificateHolder own = new X509CertificateHolder(certificate);
+        X509CertificateHolder next = new X509CertificateHolder(successor.certificate);
+        X509v3CertificateBuilder builder = authority(
+                        own.getSubject(),
+                        next.getSubject(),
+                        next.getSubjectPublicKeyInfo().getEncoded())
+                .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier(own));
+        return Pem.text("CERTIFICATE", sign(builder, key));
+    }
+
+    /** Names only the key. OpenSSL would not accept a cross-certificate if this also named the serial number. */
+    private static AuthorityKeyIdentifier keyIdentifier(X509CertificateHolder authority) {
+        return new BcX509ExtensionUtils().createAuthorityKeyIdentifier(authority.getSubjectPublicKeyInfo());
+    }
+
+    private static X509v3CertificateBuilder authority(X500Name issuer, X500Name subject, byte[] publicKey)
+            throws IOException {
+        return builder(issuer, subject, publicKey, UNTIL)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.digitalSignature));
-        return new CertificateAuthority(sign(builder, key), key);
     }
 
     public static KeyPair newKeyPair() {
@@ -91,10 +115,7 @@ public record CertificateAuthority(byte[] certificate, byte[] key) {
                 ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
                 : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
         X509v3CertificateBuilder builder = builder(own.getSubject(), name(user, groups), publicKey, until)
-                .addExtension(
-                        Extension.authorityKeyIdentifier,
-                        false,
-                        new BcX509ExtensionUtils().createAuthorityKeyIdentifier(own))
+                .addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier(own))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
         if (!serverNames.isEmpty()) {

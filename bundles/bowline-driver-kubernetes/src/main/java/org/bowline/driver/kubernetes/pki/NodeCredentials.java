@@ -12,25 +12,28 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bowline.base.file.StateFile;
+import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.base.json.Json;
 import org.bowline.base.release.Pem;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient;
 import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
+import org.bowline.driver.kubernetes.model.KeyState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Templates;
 
 /**
  * Writes this node's certificates and kubeconfig files. A worker stores nothing on disk: after each boot it creates a
- * key, and has a control-plane node sign it. Only {@link #keys} is thread-safe.
+ * key, and has a control-plane node sign it. Not thread-safe.
  */
-public final class NodeCredentials {
+public final class NodeCredentials implements KeyRotation.Credentials {
+    private static final String MARKER = "issued-for";
     private static final String PRIVATE_KEY = "PRIVATE KEY";
     private static final String PUBLIC_KEY = "PUBLIC KEY";
 
-    private final StateFile keysFile;
+    private final KeyRingFile keys;
     private final ControlPlaneClient controlPlane;
 
     /** A worker's request for its certificates. */
@@ -40,14 +43,12 @@ public final class NodeCredentials {
         }
     }
 
-    public NodeCredentials(NodePaths paths, ControlPlaneClient controlPlane) {
-        this.keysFile = new StateFile(paths.keys());
-        this.controlPlane = controlPlane;
-    }
+    /** The contents of the marker, which exists only while the files are complete. */
+    private record Issued(String subject, KeyState.Ids ids) {}
 
-    /** Returns the cluster's keys, or empty on a worker and on a control-plane node that has not received them yet. */
-    public Optional<ClusterKeys> keys() throws IOException {
-        return keysFile.read(bytes -> Json.MAPPER.readValue(bytes, ClusterKeys.class));
+    public NodeCredentials(KeyRingFile keys, ControlPlaneClient controlPlane) {
+        this.keys = keys;
+        this.controlPlane = controlPlane;
     }
 
     /** Returns a kubeconfig file with embedded credentials, which are given in PEM format. */
@@ -72,112 +73,157 @@ public final class NodeCredentials {
                         encode.apply(key)));
     }
 
-    /**
-     * Issues the certificates if they are missing, or the name or an address has changed. May block on another host.
-     */
+    @Override
+    public KeyRing fetch(Peer source) throws IOException {
+        return controlPlane.callAny(List.of(source), Operation.KEYS, "", KeyRing.class);
+    }
+
+    @Override
+    public KeyState.Ids applied() throws IOException {
+        return issued().map(Issued::ids).orElse(KeyState.Ids.NONE);
+    }
+
+    private static Optional<Issued> issued() throws IOException {
+        Path marker = NodePaths.CONFIG.resolve(MARKER);
+        return Files.exists(marker) ? Json.parse(Files.readString(marker), Issued.class) : Optional.empty();
+    }
+
+    @Override
     public void update(NodeSpec spec) throws IOException {
-        // A host that is removed and added again can get another name, and keeps these files after a takeover.
-        String subject = spec.self().name() + " " + spec.self().address()
-                + (spec.isControlPlane() ? " " + spec.publicApi() : "");
-        Path marker = NodePaths.CONFIG.resolve("issued-for");
-        if (Files.exists(marker) && Files.readString(marker).equals(subject)) {
-            return;
+
+        Optional<Issued> issued = issued();
+        if (issued.isEmpty()) {
+            issue(spec, spec.otherControlPlane(), NodeKey::create);
+        } else if (!issued.get().subject().equals(subject(spec))) {
+            // The keys stay, because running daemons reload their certificates and their key at different times.
+            issue(spec, spec.otherControlPlane(), NodeKey::read);
         }
-        byte[] publicKey = publicKey("node");
-        ClusterKeys.NodeCertificates certificates;
+    }
+
+    @Override
+    public void replace(NodeSpec spec, Peer coordinator) throws IOException {
+        issue(spec, List.of(coordinator), NodeKey::create);
+    }
+
+    /** A host that is removed and added again can get another name, and keeps these files after a takeover. */
+    private static String subject(NodeSpec spec) {
+        return spec.self().name() + " " + spec.self().address() + (spec.isControlPlane() ? " " + spec.publicApi() : "");
+    }
+
+    /** A key pair in the files {@code NAME.key} and {@code NAME.pub}. */
+    private record NodeKey(String name, byte[] privateKey, byte[] publicKey) {
+        static NodeKey create(String name) {
+            KeyPair pair = CertificateAuthority.newKeyPair();
+            return new NodeKey(
+                    name, pair.getPrivate().getEncoded(), pair.getPublic().getEncoded());
+        }
+
+        static NodeKey read(String name) throws IOException {
+            return new NodeKey(
+                    name,
+                    Pem.read(NodePaths.CONFIG.resolve(name + ".key"), PRIVATE_KEY),
+                    Pem.read(NodePaths.CONFIG.resolve(name + ".pub"), PUBLIC_KEY));
+        }
+
+        void write() throws IOException {
+            NodePaths.writeConfig(name + ".key", Pem.text(PRIVATE_KEY, privateKey));
+            NodePaths.writeConfig(name + ".pub", Pem.text(PUBLIC_KEY, publicKey));
+        }
+    }
+
+    /** Changes no file unless a signer has responded. */
+    private void issue(NodeSpec spec, List<Peer> signers, KeySource source) throws IOException {
+        NodeKey key = source.get("node");
+        SigningRequest request =
+                new SigningRequest(spec.self().name(), spec.self().address(), key.publicKey());
+        KeyRing.NodeCertificates certificates = spec.isControlPlane()
+                ? obtainKeys(spec).issue(spec.self(), key.publicKey())
+                : controlPlane.callAny(signers, Operation.SIGN, request, KeyRing.NodeCertificates.class);
+        Files.deleteIfExists(NodePaths.CONFIG.resolve(MARKER));
+        key.write();
         if (spec.isControlPlane()) {
-            ClusterKeys keys = obtainKeys(spec);
-            certificates = keys.issue(spec.self(), publicKey);
-            writeControlPlane(spec, keys, publicKey);
-        } else {
-            SigningRequest request =
-                    new SigningRequest(spec.self().name(), spec.self().address(), publicKey);
-            certificates = controlPlane.call(spec, Operation.SIGN, request, ClusterKeys.NodeCertificates.class);
+            KeyRing ring = keys.require();
+            writeEtcd(spec, ring, key.publicKey(), source.get("etcd-member"));
+            writeApiServer(spec, ring, key.publicKey());
+            writeLocalClients(spec, ring, key.publicKey());
         }
         NodePaths.writeConfig("ca.crt", certificates.ca());
         NodePaths.writeConfig("kubelet-server.crt", certificates.kubeletServer());
         writeClient(spec, "kubelet", spec.kubeletApi(), certificates.ca(), certificates.kubelet());
         writeClient(spec, "kube-proxy", spec.kubeletApi(), certificates.ca(), certificates.proxy());
-        NodePaths.writeConfig("issued-for", subject);
+        NodePaths.writeConfig(MARKER, Json.MAPPER.writeValueAsString(new Issued(subject(spec), certificates.ids())));
     }
 
-    /** Keeps an existing key, because running daemons reload their certificates and their key at different times. */
-    private static byte[] publicKey(String name) throws IOException {
-        Path file = NodePaths.CONFIG.resolve(name + ".pub");
-        if (!Files.exists(file)) {
-            KeyPair pair = CertificateAuthority.newKeyPair();
-            NodePaths.writeConfig(
-                    name + ".key", Pem.text(PRIVATE_KEY, pair.getPrivate().getEncoded()));
-            NodePaths.writeConfig(
-                    name + ".pub", Pem.text(PUBLIC_KEY, pair.getPublic().getEncoded()));
+    private interface KeySource {
+        NodeKey get(String name) throws IOException;
+    }
+
+    private KeyRing obtainKeys(NodeSpec spec) throws IOException {
+        if (keys.read().isEmpty()) {
+            keys.offer(
+                    spec.bootstraps()
+                            ? KeyRing.create(spec.secretHash())
+                            : controlPlane.call(spec, Operation.KEYS, "", KeyRing.class));
         }
-        return Pem.read(file, PUBLIC_KEY);
+        return keys.require();
     }
 
-    private ClusterKeys obtainKeys(NodeSpec spec) throws IOException {
-        Optional<ClusterKeys> stored = keys();
-        if (stored.isPresent()) {
-            return stored.get();
-        }
-        ClusterKeys keys = spec.bootstraps()
-                ? ClusterKeys.create()
-                : controlPlane.call(spec, Operation.KEYS, "", ClusterKeys.class);
-        keysFile.write(Json.bytes(keys));
-        return keys;
+    /** etcd must not have the node's key, which is also that of an administrator. */
+    private static void writeEtcd(NodeSpec spec, KeyRing ring, byte[] publicKey, NodeKey member) throws IOException {
+        CertificateAuthority ca = ring.current().etcdCa();
+        String name = spec.self().name();
+        List<String> addresses = List.of("127.0.0.1", spec.config().gateway(spec.self()));
+        member.write();
+        NodePaths.writeConfig("etcd-member.crt", ca.issue(member.publicKey(), name, List.of(), addresses));
+        NodePaths.writeConfig("etcd.crt", ca.issue(publicKey, name, List.of(), List.of()));
+        NodePaths.writeConfig("etcd-ca.crt", ring.bundle(ClusterKeys::etcdCa));
     }
 
-    private static void writeControlPlane(NodeSpec spec, ClusterKeys keys, byte[] publicKey) throws IOException {
-        CertificateAuthority ca = keys.ca();
-        List<String> apiNames = new ArrayList<>(
+    private static void writeApiServer(NodeSpec spec, KeyRing ring, byte[] publicKey) throws IOException {
+        ClusterKeys current = ring.current();
+        List<String> names = new ArrayList<>(
                 List.of("127.0.0.1", spec.self().address(), spec.config().apiAddress()));
-        spec.config().virtualIp().ifPresent(apiNames::add);
-        apiNames.addAll(List.of(
+        spec.config().virtualIp().ifPresent(names::add);
+        names.addAll(List.of(
                 "kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"));
-        List<String> etcdNames = List.of("127.0.0.1", spec.config().gateway(spec.self()));
-        Map<String, String> files = Map.of(
-                "ca.key",
-                Pem.text(PRIVATE_KEY, ca.key()),
-                "kube-apiserver.crt",
-                ca.issue(publicKey, "kube-apiserver", List.of(), apiNames),
-                "kubelet-ca.crt",
-                keys.kubeletCa().pem(),
-                "etcd-ca.crt",
-                keys.etcdCa().pem(),
-                "etcd.crt",
-                keys.etcdCa().issue(publicKey, spec.self().name(), List.of(), List.of()),
-                "front-proxy-ca.crt",
-                keys.frontProxyCa().pem(),
-                "front-proxy.crt",
-                keys.frontProxyCa().issue(publicKey, "front-proxy-client", List.of(), List.of()),
-                "service-account.key",
-                Pem.text(PRIVATE_KEY, keys.serviceAccountKey()),
-                "service-account.pub",
-                Pem.text(PUBLIC_KEY, keys.serviceAccountPublicKey()),
-                "encryption.yaml",
-                Templates.render(
-                        "encryption.yaml", Map.of("key", Base64.getEncoder().encodeToString(keys.encryptionKey()))));
-        for (Map.Entry<String, String> file : files.entrySet()) {
-            NodePaths.writeConfig(file.getKey(), file.getValue());
-        }
-        // etcd must not have the node's key, which is also that of an administrator.
-        NodePaths.writeConfig(
-                "etcd-member.crt",
-                keys.etcdCa().issue(publicKey("etcd-member"), spec.self().name(), List.of(), etcdNames));
+        String server = current.ca().issue(publicKey, "kube-apiserver", List.of(), names);
+        String proxy = current.frontProxyCa().issue(publicKey, "front-proxy-client", List.of(), List.of());
+        String tokenKeys = ring.accepted().stream()
+                .map(set -> Pem.text(PUBLIC_KEY, set.serviceAccountPublicKey()))
+                .collect(Collectors.joining());
+        String encryptionKeys = ring.encryptionKeys().stream()
+                .map(key -> "{name: key-%s, secret: \"%s\"}"
+                        .formatted(ClusterKeys.idOf(key), Base64.getEncoder().encodeToString(key)))
+                .collect(Collectors.joining(", "));
+        NodePaths.writeConfig("kube-apiserver.crt", server + String.join("", ring.crossCertificates()));
+        NodePaths.writeConfig("signing-ca.crt", current.ca().pem());
+        NodePaths.writeConfig("ca.key", Pem.text(PRIVATE_KEY, current.ca().key()));
+        NodePaths.writeConfig("kubelet-ca.crt", ring.bundle(ClusterKeys::kubeletCa));
+        NodePaths.writeConfig("front-proxy-ca.crt", ring.bundle(ClusterKeys::frontProxyCa));
+        NodePaths.writeConfig("front-proxy.crt", proxy);
+        NodePaths.writeConfig("service-account.key", Pem.text(PRIVATE_KEY, current.serviceAccountKey()));
+        NodePaths.writeConfig("service-account.pub", tokenKeys);
+        NodePaths.writeConfig("encryption.yaml", Templates.render("encryption.yaml", Map.of("keys", encryptionKeys)));
+    }
+
+    private static void writeLocalClients(NodeSpec spec, KeyRing ring, byte[] publicKey) throws IOException {
+        CertificateAuthority ca = ring.current().ca();
+        String trusted = ring.bundle(ClusterKeys::ca);
         for (String daemon : List.of("kube-controller-manager", "kube-scheduler")) {
             writeClient(
                     spec,
                     daemon,
                     NodeSpec.LOCAL_API,
-                    ca.pem(),
+                    trusted,
                     ca.issue(publicKey, "system:" + daemon, List.of(), List.of()));
         }
         String admin = ca.issue(publicKey, "bowline:agent", List.of("system:masters"), List.of());
-        writeClient(spec, "admin", NodeSpec.LOCAL_API, ca.pem(), admin);
+        writeClient(spec, "admin", NodeSpec.LOCAL_API, trusted, admin);
         writeClient(
                 spec,
                 "removed-nodes",
                 "https://127.0.0.1:1/access-was-revoked",
-                ca.pem(),
+                trusted,
                 ca.issue(publicKey, "nobody", List.of(), List.of()));
     }
 

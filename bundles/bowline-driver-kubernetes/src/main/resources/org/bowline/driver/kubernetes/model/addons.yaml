@@ -62,7 +62,8 @@ spec:
   selector:
     matchLabels: {k8s-app: kube-dns}
   updateStrategy:
-    rollingUpdate: {maxSurge: 25%, maxUnavailable: 0}
+    # With a smaller surge, the pod for a lost node could hold up the others.
+    rollingUpdate: {maxSurge: 100%, maxUnavailable: 0}
   template:
     metadata:
       labels: {k8s-app: kube-dns}

@@ -3,4 +3,4 @@ kind: EncryptionConfiguration
 resources:
   - resources: [secrets]
     providers:
-      - secretbox: {keys: [{name: key1, secret: "${key}"}]}
+      - secretbox: {keys: [${keys}]}

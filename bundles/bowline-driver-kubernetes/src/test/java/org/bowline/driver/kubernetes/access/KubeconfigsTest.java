@@ -52,7 +52,7 @@ class KubeconfigsTest {
     }
 
     private List<IssuedKubeconfig> sweep(Instant now, String... ended) throws IOException {
-        sweeper(site.cluster.group, ended).sweep(TestCluster.ID, Set.of(TestKubeconfigs.CA), now);
+        sweeper(site.cluster.group, ended).sweep(TestCluster.ID, Set.of(), now);
         return site.list().items();
     }
 
@@ -115,7 +115,7 @@ class KubeconfigsTest {
         site.issue(grant("view"));
         assertThat(site.store.read("another").items()).isEmpty();
 
-        sweeper(site.cluster.group).sweep(TestCluster.ID, Set.of("another"), NOW);
+        sweeper(site.cluster.group).sweep(TestCluster.ID, Set.of(TestKubeconfigs.CA), NOW);
 
         assertThat(site.list().items()).isEmpty();
     }

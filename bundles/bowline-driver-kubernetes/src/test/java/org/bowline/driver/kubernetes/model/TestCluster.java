@@ -46,6 +46,7 @@ public final class TestCluster {
     public final MemoryGroup.World world = new MemoryGroup.World();
     public final MemoryGroup group = new MemoryGroup(world, member(FIRST));
     public String id = ID;
+    public String secret = "";
     public Digest bundle = new Digest("sha256:" + "1".repeat(64));
 
     private final MemoryPresence.Board board = new MemoryPresence.Board();
@@ -103,7 +104,7 @@ public final class TestCluster {
     public NodeSpec spec(Peer self) throws RefusedException {
         List<Peer> all = List.copyOf(nodes);
         Assignment assignment = new Assignment(
-                id, "plant", Optional.of(bundle), Map.of(), "", self.equals(FIRST), self, all, all, parameters);
+                id, "plant", Optional.of(bundle), Map.of(), secret, self.equals(FIRST), self, all, all, parameters);
         ClusterConfig config = ClusterConfig.parse(parameters)
                 .withoutHosts(nodes.stream().map(Peer::address).collect(Collectors.toSet()));
         return new NodeSpec(assignment, config, Set.copyOf(leaving), false);

@@ -9,6 +9,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SignatureException;
 import java.security.cert.CertificateException;
@@ -17,9 +18,12 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.testkit.CertificateChains;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-class ClusterKeysTest {
+class KeyRingTest {
     private final KeyPair pair = CertificateAuthority.newKeyPair();
 
     private static X509Certificate parse(String pem) throws CertificateException {
@@ -27,13 +31,13 @@ class ClusterKeysTest {
                 .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    private ClusterKeys.NodeCertificates issue(Peer node) throws IOException {
-        return ClusterKeys.create().issue(node, pair.getPublic().getEncoded());
+    private KeyRing.NodeCertificates issue(Peer node) throws IOException {
+        return KeyRing.create("a").issue(node, pair.getPublic().getEncoded());
     }
 
     @Test
     void aNodeGetsCertificatesForItsOwnIdentityOnly() throws Exception {
-        ClusterKeys.NodeCertificates issued = issue(WORKER);
+        KeyRing.NodeCertificates issued = issue(WORKER);
         X509Certificate kubelet = parse(issued.kubelet());
         X509Certificate proxy = parse(issued.proxy());
         String host = "O=bowline:host:" + WORKER.host();
@@ -49,9 +53,73 @@ class ClusterKeysTest {
         assertThat(proxy.getExtendedKeyUsage()).as("client authentication only").containsExactly("1.3.6.1.5.5.7.3.2");
     }
 
+    private String serverChain(KeyRing ring) throws IOException {
+        String leaf = ring.current().ca().issue(pair.getPublic().getEncoded(), "api", List.of(), List.of("api"));
+        return leaf + String.join("", ring.crossCertificates());
+    }
+
+    private boolean accepts(KeyRing client, KeyRing server) throws Exception {
+        return CertificateChains.isTrusted(serverChain(server), client.bundle(ClusterKeys::ca));
+    }
+
+    @Test
+    void consecutiveStagesAcceptAndDecryptEachOther() throws Exception {
+        KeyRing ring = KeyRing.create("a");
+        while (!ring.state().isFinalFor("b")) {
+            KeyRing next = ring.advance("b");
+
+            assertThat(accepts(ring, next)).isTrue();
+            assertThat(accepts(next, ring)).isTrue();
+            assertThat(ring.state().ids().worksWith(next.state().ids())).isTrue();
+            assertThat(ring.encryptionKeys()).contains(next.encryptionKeys().get(0));
+            ring = next;
+        }
+    }
+
+    @Test
+    void replacedKeysOnlyDecrypt() throws Exception {
+        KeyRing old = KeyRing.create("a");
+
+        KeyRing rotated = old.finalFor("b");
+
+        assertThat(accepts(rotated, old)).isFalse();
+        assertThat(rotated.derive("x"))
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .endsWith(old.derive("x").get(0));
+    }
+
+    @Test
+    void aPodThatWasStartedEightRotationsAgoStillAcceptsTheApiServer() throws Exception {
+        KeyRing first = KeyRing.create("a");
+        KeyRing ring = first;
+        for (int i = 0; i < 8; i++) {
+            ring = ring.finalFor("secret " + i);
+        }
+
+        assertThat(accepts(first, ring)).isTrue();
+    }
+
+    @Test
+    void theFileNeverReturnsToAnOlderRingAndKeepsTheKeysOfADivergedOne(@TempDir Path directory) throws IOException {
+        KeyRingFile file = new KeyRingFile(new NodePaths(directory));
+        KeyRing first = KeyRing.create("a");
+        KeyRing own = first.finalFor("b");
+        KeyRing diverged = first.finalFor("c").finalFor("d");
+
+        file.offer(own);
+        file.offer(first);
+        assertThat(file.require().state()).isEqualTo(own.state());
+
+        file.offer(diverged);
+        assertThat(file.require().current().id()).isEqualTo(diverged.current().id());
+        assertThat(file.require().version()).isGreaterThan(diverged.version());
+        assertThat(file.require().encryptionKeys()).containsAll(own.encryptionKeys());
+    }
+
     @Test
     void certificatesDoNotDependOnTheClock() throws Exception {
-        ClusterKeys.NodeCertificates issued = issue(FIRST);
+        KeyRing.NodeCertificates issued = issue(FIRST);
 
         for (String pem : List.of(issued.ca(), issued.kubelet(), issued.proxy())) {
             assertThat(parse(pem).getNotBefore().toInstant()).isEqualTo(Instant.parse("2000-01-01T00:00:00Z"));
@@ -61,7 +129,7 @@ class ClusterKeysTest {
 
     @Test
     void aWorkerThatClaimsTheVirtualIpCannotPoseAsTheApi() throws Exception {
-        ClusterKeys.NodeCertificates issued =
+        KeyRing.NodeCertificates issued =
                 issue(new Peer(WORKER.host(), WORKER.name(), VIRTUAL_IP, WORKER.role(), WORKER.number()));
         X509Certificate server = parse(issued.kubeletServer());
 

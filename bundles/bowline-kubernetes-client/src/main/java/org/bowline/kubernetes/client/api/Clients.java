@@ -113,7 +113,7 @@ public final class Clients {
         byte[] der = Base64.getMimeDecoder().decode(pem.replaceAll("-----[A-Z ]+-----", ""));
         PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
         KeyStore store = emptyStore();
-        store.setKeyEntry("client", key, new char[0], new Certificate[] {certificate(user.getClientCertificateData())});
+        store.setKeyEntry("client", key, new char[0], certificates(user.getClientCertificateData()));
         KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
         factory.init(store, new char[0]);
         return factory.getKeyManagers();
@@ -121,7 +121,9 @@ public final class Clients {
 
     private static TrustManager[] trustManagers(Cluster cluster) throws GeneralSecurityException, IOException {
         KeyStore store = emptyStore();
-        store.setCertificateEntry("ca", certificate(cluster.getCertificateAuthorityData()));
+        for (Certificate authority : certificates(cluster.getCertificateAuthorityData())) {
+            store.setCertificateEntry("ca-" + store.size(), authority);
+        }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
         return factory.getTrustManagers();
@@ -133,10 +135,11 @@ public final class Clients {
         return store;
     }
 
-    private static Certificate certificate(String base64) throws GeneralSecurityException {
+    private static Certificate[] certificates(String base64) throws GeneralSecurityException {
         return CertificateFactory.getInstance("X.509")
-                .generateCertificate(
-                        new ByteArrayInputStream(Base64.getDecoder().decode(base64)));
+                .generateCertificates(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(base64)))
+                .toArray(Certificate[]::new);
     }
 
     private static final class HttpFactory extends JdkHttpClientFactory {

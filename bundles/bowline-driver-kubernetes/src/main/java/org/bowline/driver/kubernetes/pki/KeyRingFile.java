@@ -1,0 +1,38 @@
+package org.bowline.driver.kubernetes.pki;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.bowline.base.file.StateFile;
+import org.bowline.base.json.Json;
+import org.bowline.driver.kubernetes.model.KeyState;
+import org.bowline.driver.kubernetes.model.NodePaths;
+import org.bowline.driver.kubernetes.model.NotReadyException;
+
+/** The {@link KeyRing} on a control-plane node's disk. Any thread may read it; only the reconcile thread writes. */
+public final class KeyRingFile {
+    private final StateFile file;
+
+    public KeyRingFile(NodePaths paths) {
+        file = new StateFile(paths.keys());
+    }
+
+    /** Returns the ring, or empty on a worker and on a control-plane node that has not received it yet. */
+    public Optional<KeyRing> read() throws IOException {
+        return file.read(bytes -> Json.MAPPER.readValue(bytes, KeyRing.class));
+    }
+
+    /** @throws NotReadyException if there is no ring */
+    public KeyRing require() throws IOException {
+        return read().orElseThrow(() -> new NotReadyException("The cluster's keys are not available yet"));
+    }
+
+    /** Stores a ring, unless the stored one is at least as new. No encryption key is ever dropped. */
+    public void offer(KeyRing ring) throws IOException {
+        Optional<KeyRing> stored = read();
+        if (stored.isEmpty()) {
+            file.write(Json.bytes(ring));
+        } else if (KeyState.ORDER.compare(ring.state(), stored.get().state()) > 0) {
+            file.write(Json.bytes(ring.succeeding(stored.get())));
+        }
+    }
+}

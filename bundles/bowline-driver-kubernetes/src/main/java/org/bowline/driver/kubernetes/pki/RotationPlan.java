@@ -1,0 +1,34 @@
+package org.bowline.driver.kubernetes.pki;
+
+import org.bowline.api.plan.Plan;
+
+/** Describes a {@link KeyRotation} for the user who confirms it. */
+public final class RotationPlan {
+    private RotationPlan() {}
+
+    public static Plan create() {
+        return Plan.titled("")
+                .section("Keys")
+                .change(
+                        "Kubernetes and etcd",
+                        "get new certificate authorities, and a new key for service account tokens")
+                .change("Secrets and new snapshots", "are encrypted with new keys")
+                .change("Kubeconfigs", "stop working. Create new ones when the rotation has completed")
+                .change(
+                        "The site's CA",
+                        "is replaced. Import the new one on your computers, and remove the old one there")
+                .change(
+                        "Kubernetes components",
+                        "restart up to three times, one node at a time",
+                        "a few minutes for each node")
+                .stays("Applications keep running. A node that is off gets the new keys when it returns")
+                .stays("Older volume snapshots, etcd snapshots and site backups can still be restored")
+                .warning(
+                        "Bowline cannot change the values in Secrets, such as application passwords, or the certificates that you have installed")
+                .warning(
+                        "A pod that uses the Kubernetes API also trusts the old CA until you restart it. Service account tokens that you have copied, or stored in an immutable Secret, stop working")
+                .warning("The old keys work until the last step. If someone may use them from your network before then, check the workloads and role bindings afterwards, and rotate again")
+.warning("Existing site backups do not contain the new keys. Take a new one afterwards")
+                .build();
+    }
+}
