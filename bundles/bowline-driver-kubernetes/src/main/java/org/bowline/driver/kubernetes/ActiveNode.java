@@ -204,9 +204,9 @@ final class ActiveNode implements PathChecks.Source {
     }
 
     /** Workers are left out, so that none of them can keep a rotation open. */
-private List<String> workingNodes(NodeSpec now) {
-NodeReports.Snapshot reports = reports();
-return now.controlPlane().stream()
+    private List<String> workingNodes(NodeSpec now) {
+        NodeReports.Snapshot reports = reports();
+        return now.controlPlane().stream()
                 .filter(peer -> reports.of(peer).leaseRenewed()
                         && reports.of(peer).problem().isEmpty())
                 .map(Peer::name)

@@ -1,7 +1,7 @@
 package org.bowline.driver.kubernetes.model;
 
-import java.util.List;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -29,8 +29,8 @@ public record KeyState(long version, Stage stage, String secretHash, Ids ids) {
         TRUSTING("Step 1 of 4, distributing the new keys"),
         /** The new keys sign and encrypt, and the old ones are still accepted. */
         SWITCHING("Step 2 of 4, switching to the new keys"),
-/** All API servers sign with the new keys, so the kubelets restart to get new tokens for their pods. */
-RENEWING("Step 3 of 4, renewing the pods' tokens"),
+        /** All API servers sign with the new keys, so the kubelets restart to get new tokens for their pods. */
+        RENEWING("Step 3 of 4, renewing the pods' tokens"),
         /** Only the new keys are accepted, but Kubernetes objects may still refer to the old ones. */
         RETIRING("Step 4 of 4, revoking the old keys");
 
@@ -47,10 +47,10 @@ RENEWING("Step 3 of 4, renewing the pods' tokens"),
     }
 
     /**
-     * Identifies the keys in a node's configuration. 
- *
- * @param stage never {@code RETIRING}, which has the same configuration as {@code STABLE}
- * @param current the id of the set of keys that signs and encrypts
+     * Identifies the keys in a node's configuration.
+     *
+     * @param stage never {@code RETIRING}, which has the same configuration as {@code STABLE}
+     * @param current the id of the set of keys that signs and encrypts
      * @param other the id of a second set that is accepted; empty if there is none
      * @param encryptionKeys the number of keys with which Secrets can be decrypted
      */
@@ -60,34 +60,35 @@ RENEWING("Step 3 of 4, renewing the pods' tokens"),
 
         public Ids {
             stage = stage == Stage.RETIRING ? Stage.STABLE : Objects.requireNonNull(stage);
-Objects.requireNonNull(current);
+            Objects.requireNonNull(current);
             Objects.requireNonNull(other);
         }
 
         /** Returns whether a node with these keys and a node with the given ones accept each other. */
         public boolean worksWith(Ids peer) {
             return accepts(peer) && peer.accepts(this);
-}
+        }
 
-private boolean accepts(Ids peer) {
-List<String> inUse = peer.stage == Stage.SWITCHING ? List.of(peer.current, peer.other) : List.of(peer.current);
-return List.of(current, other).containsAll(inUse);
-}
+        private boolean accepts(Ids peer) {
+            List<String> inUse =
+                    peer.stage == Stage.SWITCHING ? List.of(peer.current, peer.other) : List.of(peer.current);
+            return List.of(current, other).containsAll(inUse);
+        }
 
-/**
- * Returns a text that changes when the kubelet and kube-proxy must restart. At first they need not: the kubelet
- * reloads the CAs of its clients, and the old CA has signed the new one.
- */
-public String forKubelet() {
-return switch (stage) {
-case STABLE, TRUSTING, RETIRING -> current;
-case SWITCHING -> other;
-case RENEWING -> current + "/" + other;
-};
-}
+        /**
+         * Returns a text that changes when the kubelet and kube-proxy must restart. At first they need not: the kubelet
+         * reloads the CAs of its clients, and the old CA has signed the new one.
+         */
+        public String forKubelet() {
+            return switch (stage) {
+                case STABLE, TRUSTING, RETIRING -> current;
+                case SWITCHING -> other;
+                case RENEWING -> current + "/" + other;
+            };
+        }
 
-/** Returns a text that changes when the daemons of the control plane must restart. */
-public String forControlPlane() {
+        /** Returns a text that changes when the daemons of the control plane must restart. */
+        public String forControlPlane() {
             return current + "/" + other + "/" + encryptionKeys;
         }
     }

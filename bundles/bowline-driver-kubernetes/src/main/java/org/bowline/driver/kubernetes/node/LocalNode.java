@@ -24,7 +24,6 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.network.Lan;
 import org.bowline.driver.kubernetes.network.NodeNetwork;
-import org.bowline.driver.kubernetes.network.PodNetwork;
 import org.bowline.driver.kubernetes.pki.KeyRingFile;
 import org.bowline.driver.kubernetes.pki.KeyRotation;
 import org.bowline.driver.kubernetes.pki.NodeCredentials;
@@ -58,6 +57,7 @@ public final class LocalNode {
     private final FlagRollout flags;
     private final DisplacedPods displacedPods = new DisplacedPods();
     private final LocalControlPlane controlPlane;
+    private final LocalWorker worker;
     private final ContainerRuntime runtime;
     private final ContainerEpochs containerEpochs = new ContainerEpochs(NodePaths.RUNTIME);
     private final ApiConnection connection;
@@ -88,6 +88,7 @@ public final class LocalNode {
         runtime = new ContainerRuntime(paths);
         daemons = new Daemons(paths, repairs);
         clients = new NodeClients(paths);
+        worker = new LocalWorker(daemons, clients, repairs);
         controlPlane = new LocalControlPlane(paths, others, daemons, clients, connection, fence, repairs);
     }
 
@@ -111,7 +112,7 @@ public final class LocalNode {
             ofComponents = step(spec, recovery, registry);
             if (ofComponents.isEmpty()) {
                 ofPods = displacedPods.find(podsOf(spec));
-                ofComponents = restartProxyIfBroken(checks);
+                ofComponents = worker.restartProxyIfBroken(checks);
             }
         } catch (IOException e) {
             checks.suspend();
@@ -186,7 +187,9 @@ public final class LocalNode {
         if (noApi.isEmpty()) {
             restartAfterRestore(spec, recovery);
         }
-        runKubeletAndProxy(recovery, commands, files, containerd, noApi.isEmpty());
+        LocalWorker.Inputs inputs =
+                new LocalWorker.Inputs(recovery.epoch(), keys.applied().forKubelet(), files.kubelet());
+        Optional<String> paused = worker.run(inputs, commands, containerd, noApi.isEmpty());
         if (noApi.isEmpty() && daemons.get("kubelet").state() == ComponentState.RUNNING) {
             readiness = NodeReadiness.read(
                     clients.http(), spec.self().name(), programs.manifest().version(), Instant.now());
@@ -194,6 +197,7 @@ public final class LocalNode {
         registerAgainIfDeleted(spec);
         return (spec.isControlPlane() ? noLocalApi : noApi)
                 .or(() -> daemons.firstProblem(Components.ALL))
+                .or(() -> paused)
                 .or(readiness::problem);
     }
 
@@ -223,7 +227,7 @@ public final class LocalNode {
 
     /**
      * Returns whether the pods of a control-plane node can run although its own etcd or API server is down. During an
-     * upgrade they wait, because a kubelet must not be newer than its API server. 
+     * upgrade they wait, because a kubelet must not be newer than its API server.
      */
     private boolean canUseAnotherApi(NodeSpec spec) throws IOException {
         boolean upgrading = !daemons.get("kubelet")
@@ -234,35 +238,6 @@ public final class LocalNode {
         return !upgrading
                 && !network.kubeletServers(spec, reports.snapshot()).contains(spec.self())
                 && clients.http().probe("/readyz").isEmpty();
-    }
-
-    private void runKubeletAndProxy(
-            RecoveryState recovery, CommandLines commands, NodeConfiguration files, boolean containerd, boolean api)
-            throws IOException {
-        if (Files.exists(PodNetwork.RULES_FLUSHED)) {
-            Daemon proxy = daemons.get("kube-proxy");
-            if (proxy.supervisor().isRunning()) {
-                repairs.record("kube-proxy", "Restored the rules of the pod network, which had been removed");
-            }
-            proxy.stop();
-            Files.delete(PodNetwork.RULES_FLUSHED);
-        }
-        // After a recovery, the kubelet and kube-proxy must discard what they have cached.
-        String inputs = recovery.epoch() + " " + keys.applied().forKubelet();
-        Daemon.Probe kubelet = clients.probe("http://127.0.0.1:10248/healthz");
-        daemons.runIf(containerd && api, "kubelet", commands, inputs + files.kubelet(), kubelet);
-        daemons.runIf(api, "kube-proxy", commands, inputs, clients.proxyProbe());
-    }
-
-    /** A new kube-proxy rewrites its rules without interrupting the Services that work. */
-    private Optional<String> restartProxyIfBroken(PathChecks checks) throws IOException {
-        Optional<String> failure = checks.proxyFailure();
-        if (failure.isEmpty() || !repairs.tryBegin("kube-proxy")) {
-            return Optional.empty();
-        }
-        daemons.get("kube-proxy").stop();
-        repairs.record("kube-proxy", "Restarted kube-proxy. " + failure.get());
-        return Optional.of("Restarting kube-proxy. " + failure.get());
     }
 
     private void registerAgainIfDeleted(NodeSpec spec) throws IOException {

@@ -92,7 +92,7 @@ public record KeyRing(
                 yield new KeyRing(next, Stage.SWITCHING, secretHash, fresh, current, retired, chain);
             }
             case SWITCHING -> new KeyRing(next, Stage.RENEWING, secretHash, current, other, retired, crossCertificates);
-case RENEWING -> {
+            case RENEWING -> {
                 List<byte[]> earlier = new ArrayList<>(retired);
                 earlier.add(0, Objects.requireNonNull(other).encryptionKey());
                 yield new KeyRing(next, Stage.RETIRING, secretHash, current, null, earlier, crossCertificates);

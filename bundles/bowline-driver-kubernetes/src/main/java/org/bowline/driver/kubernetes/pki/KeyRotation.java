@@ -63,7 +63,7 @@ public final class KeyRotation {
     private volatile String cleanupProblem = "";
     private volatile Optional<String> progress = Optional.empty();
     private boolean settled;
-    
+
     private @Nullable Long workingSince;
 
     // Used by the coordinator, for one version of the ring. Times are in nanoseconds.
@@ -97,10 +97,10 @@ public final class KeyRotation {
         KeyState.Ids now = credentials.applied();
         if (!now.equals(applied)) {
             cleanupDue = false;
-if (spec.isControlPlane() || !now.forKubelet().equals(applied.forKubelet())) {
-settled = false;
-workingSince = null;
-}
+            if (spec.isControlPlane() || !now.forKubelet().equals(applied.forKubelet())) {
+                settled = false;
+                workingSince = null;
+            }
             applied = now;
         }
     }
@@ -140,7 +140,6 @@ workingSince = null;
             workingSince = now;
         } else if (now - workingSince >= STEADY.toNanos()) {
             settled = true;
-            
         }
         RotationRules rules = new RotationRules(spec, reports.snapshot(), lost);
         Optional<KeyState> own = storedState();
@@ -177,7 +176,7 @@ workingSince = null;
         if (awaited.isPresent()) {
             waited.merge(awaited.get().host(), elapsed, Long::sum);
             allDoneFor = 0;
-turn = awaited.get().name();
+            turn = awaited.get().name();
             activity = rules.describeWait(awaited.get());
             return;
         }
@@ -225,8 +224,6 @@ turn = awaited.get().name();
     public KeyState.Ids applied() {
         return applied;
     }
-
-    
 
     /** Returns what a rotation is doing, or empty if there is none. Thread-safe. */
     public Optional<String> progress() {

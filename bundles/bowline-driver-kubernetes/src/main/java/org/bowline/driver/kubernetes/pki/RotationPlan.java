@@ -27,8 +27,9 @@ public final class RotationPlan {
                         "Bowline cannot change the values in Secrets, such as application passwords, or the certificates that you have installed")
                 .warning(
                         "A pod that uses the Kubernetes API also trusts the old CA until you restart it. Service account tokens that you have copied, or stored in an immutable Secret, stop working")
-                .warning("The old keys work until the last step. If someone may use them from your network before then, check the workloads and role bindings afterwards, and rotate again")
-.warning("Existing site backups do not contain the new keys. Take a new one afterwards")
+                .warning(
+                        "The old keys work until the last step. If someone may use them from your network before then, check the workloads and role bindings afterwards, and rotate again")
+                .warning("Existing site backups do not contain the new keys. Take a new one afterwards")
                 .build();
     }
 }

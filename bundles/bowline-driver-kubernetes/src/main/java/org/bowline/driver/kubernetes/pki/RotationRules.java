@@ -1,11 +1,11 @@
 package org.bowline.driver.kubernetes.pki;
 
-import java.util.stream.Stream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.driver.kubernetes.model.KeyReport;
@@ -61,24 +61,27 @@ record RotationRules(NodeSpec spec, NodeReports.Snapshot reports, List<Peer> los
                 .toList();
         List<Peer> skipped = pending.stream().filter(overdue.or(lost::contains)).toList();
         Predicate<Peer> hasApplied = node -> reports.keysOf(node).applied().equals(ring.ids());
-List<Peer> missingMembers = skipped.stream()
- .filter(spec.controlPlane()::contains)
- .filter(node -> !hasApplied.test(node) || !reports.of(node).servesApi())
- .toList();
-if (2 * missingMembers.size() >= spec.controlPlane().size()) {
-return preferring(hasApplied.negate().and(reports::isReachable), missingMembers);
-}
-List<Peer> remaining = pending.stream().filter(node -> !skipped.contains(node)).toList();
-if (remaining.isEmpty() && ring.stage() == KeyState.Stage.RETIRING) {
-// An API server outlives its agent, and would still accept the old keys.
-return missingMembers.stream().filter(node -> !lost.contains(node) && !hasApplied.test(node)).findFirst();
-}
-return preferring(hasApplied, remaining); // a node that is already restarting finishes first
-}
+        List<Peer> missingMembers = skipped.stream()
+                .filter(spec.controlPlane()::contains)
+                .filter(node -> !hasApplied.test(node) || !reports.of(node).servesApi())
+                .toList();
+        if (2 * missingMembers.size() >= spec.controlPlane().size()) {
+            return preferring(hasApplied.negate().and(reports::isReachable), missingMembers);
+        }
+        List<Peer> remaining =
+                pending.stream().filter(node -> !skipped.contains(node)).toList();
+        if (remaining.isEmpty() && ring.stage() == KeyState.Stage.RETIRING) {
+            // An API server outlives its agent, and would still accept the old keys.
+            return missingMembers.stream()
+                    .filter(node -> !lost.contains(node) && !hasApplied.test(node))
+                    .findFirst();
+        }
+        return preferring(hasApplied, remaining); // a node that is already restarting finishes first
+    }
 
-private static Optional<Peer> preferring(Predicate<Peer> preferred, List<Peer> nodes) {
-return Stream.concat(nodes.stream().filter(preferred), nodes.stream()).findFirst();
-}
+    private static Optional<Peer> preferring(Predicate<Peer> preferred, List<Peer> nodes) {
+        return Stream.concat(nodes.stream().filter(preferred), nodes.stream()).findFirst();
+    }
 
     private boolean isDone(Peer node, KeyState ring) {
         KeyReport report = reports.keysOf(node);

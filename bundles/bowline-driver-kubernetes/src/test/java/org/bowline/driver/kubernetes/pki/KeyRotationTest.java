@@ -95,12 +95,13 @@ class KeyRotationTest {
 
         @Override
         public void replace(NodeSpec spec, Peer coordinator) throws IOException {
-            KeyState.Ids next = fetch(spec.isControlPlane() ? node : coordinator).state().ids();
-if (spec.isControlPlane() || !next.forKubelet().equals(applied.forKubelet())) {
-restartRounds = 2;
-restarts++;
-}
-applied = next;
+            KeyState.Ids next =
+                    fetch(spec.isControlPlane() ? node : coordinator).state().ids();
+            if (spec.isControlPlane() || !next.forKubelet().equals(applied.forKubelet())) {
+                restartRounds = 2;
+                restarts++;
+            }
+            applied = next;
         }
     }
 
@@ -117,7 +118,8 @@ applied = next;
 
     private List<Agent> running() {
         return agents.values().stream()
-                .filter(agent -> cluster.reports(SECOND).snapshot().isReachable(agent.node) && !cluster.lost.contains(agent.node))
+                .filter(agent -> cluster.reports(SECOND).snapshot().isReachable(agent.node)
+                        && !cluster.lost.contains(agent.node))
                 .toList();
     }
 
@@ -222,33 +224,33 @@ applied = next;
     }
 
     @Test
-void itDoesNotCompleteWhileAnApiServerWithoutAnAgentMayAcceptTheOldKeys() throws IOException {
-changeSecret("new");
-rounds(55);
-cluster.stopAgent(THIRD);
+    void itDoesNotCompleteWhileAnApiServerWithoutAnAgentMayAcceptTheOldKeys() throws IOException {
+        changeSecret("new");
+        rounds(55);
+        cluster.stopAgent(THIRD);
 
-rounds(100);
+        rounds(100);
 
-assertThat(agents.get(WORKER).applied.other()).isEmpty();
-assertThat(agents.get(FIRST).rotation.progress().orElseThrow()).contains("Step 4", "d, which is unreachable");
-powerOn(THIRD);
-complete(() -> {});
-}
+        assertThat(agents.get(WORKER).applied.other()).isEmpty();
+        assertThat(agents.get(FIRST).rotation.progress().orElseThrow()).contains("Step 4", "d, which is unreachable");
+        powerOn(THIRD);
+        complete(() -> {});
+    }
 
-@Test
-void anOverdueNodeThatReturnsGetsItsTurnIfEtcdNeedsIt() throws IOException {
-changeSecret("new");
-rounds(2);
-agents.get(FIRST).broken = true;
-cluster.stopAgent(THIRD);
-rounds(80);
+    @Test
+    void anOverdueNodeThatReturnsGetsItsTurnIfEtcdNeedsIt() throws IOException {
+        changeSecret("new");
+        rounds(2);
+        agents.get(FIRST).broken = true;
+        cluster.stopAgent(THIRD);
+        rounds(80);
 
-powerOn(THIRD);
+        powerOn(THIRD);
 
-complete(() -> {});
-}
+        complete(() -> {});
+    }
 
-@Test
+    @Test
     void itWaitsWithAReasonWhileMostControlPlaneNodesAreOff() throws IOException {
         cluster.powerOff(SECOND);
         cluster.powerOff(THIRD);
