@@ -80,8 +80,11 @@ abstract class VolumeCasesScenario extends RowsScenario {
     void uploadVault(String version) throws IOException {
         Path chart = Inputs.checkout("itests/src/test/resources/org/bowline/itests/kubernetes/vault");
         Path directory = site.lab().directory();
-        site.helm("package", chart.toString(), "--version", version, "--destination", directory.toString());
-        site.upload(directory.resolve("vault-" + version + ".tgz"));
+        Path archive = directory.resolve("vault-" + version + ".tgz");
+        if (Files.notExists(archive)) { // a second archive would have other timestamps, and make the version ambiguous
+            site.helm("package", chart.toString(), "--version", version, "--destination", directory.toString());
+        }
+        site.upload(archive);
     }
 
     /** Installs the application unless an earlier test has done so. */
