@@ -1,5 +1,6 @@
 package org.bowline.pairing;
 
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -9,6 +10,7 @@ import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.LinkParticipant;
 import org.bowline.api.pairing.Pairing.Action;
 import org.bowline.api.plan.Plan;
 import org.bowline.pairing.state.GroupsInPresence;
@@ -16,7 +18,7 @@ import org.bowline.pairing.state.LinkEligibility;
 import org.bowline.pairing.state.PairingServices;
 
 /** Describes what an action would change on each host, and what it would leave unchanged. Never blocks. */
-record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
+record ActionPlanner(PairingServices services, LinkEligibility eligibility, List<LinkParticipant> participants) {
     private static final String CONTENT_UNCHANGED = "Every host keeps its content";
 
     Plan plan(Action action, Optional<HostId> host) throws RefusedException {
@@ -48,6 +50,7 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
         }
         Optional<Reason> refused = self ? eligibility.cannotUnlink() : eligibility.cannotUnlink(member);
         refused.ifPresent(plan::refuse);
+        addWarnings(plan, member);
         return plan.build();
     }
 
@@ -59,7 +62,14 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility) {
                 .stays(CONTENT_UNCHANGED)
                 .basedOn(member.id().value(), String.valueOf(member.link()));
         eligibility.cannotForget(member, services.groups()).ifPresent(plan::refuse);
+        addWarnings(plan, member);
         return plan.build();
+    }
+
+    private void addWarnings(Plan.Builder plan, Member leaving) {
+        for (LinkParticipant participant : participants) {
+            participant.unlinkWarnings(leaving.id()).forEach(plan::warning);
+        }
     }
 
     private Plan takeOver() {

@@ -256,7 +256,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
     public LinkView yield(Approval approval, Actor actor) throws IOException {
         synchronized (roleLock) {
             GroupView view = eligibility.group();
-            approval.check(new ActionPlanner(services, eligibility).yielding(view));
+            approval.check(new ActionPlanner(services, eligibility, participants).yielding(view));
             takeovers.follow(view.claim().orElseThrow(), actor, "by " + actor.name());
         }
         changed();
@@ -265,7 +265,7 @@ public final class TokenPairing implements Pairing, ProtocolHandler {
 
     @Override
     public Plan plan(Action action, Optional<HostId> host) throws IOException {
-        return new ActionPlanner(services, eligibility).plan(action, host);
+        return new ActionPlanner(services, eligibility, participants).plan(action, host);
     }
 
     @Override

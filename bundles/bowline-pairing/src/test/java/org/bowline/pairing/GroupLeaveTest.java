@@ -16,6 +16,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.LinkParticipant;
+import org.bowline.api.pairing.Pairing;
 import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.transport.Channel;
@@ -253,7 +254,7 @@ class GroupLeaveTest extends TwoHosts {
     }
 
     @Test
-    void anUnlinkWaitsForEveryModuleEvenIfOneFails() throws IOException {
+    void anUnlinkShowsTheWarningsOfModulesAndWaitsForThemEvenIfOneFails() throws IOException {
         List<Boolean> standalone = new CopyOnWriteArrayList<>();
         LinkParticipant failing = new LinkParticipant() {
             @Override
@@ -272,12 +273,21 @@ class GroupLeaveTest extends TwoHosts {
             }
 
             @Override
+            public List<String> unlinkWarnings(HostId host) {
+                return List.of(host + " has the only key");
+            }
+
+            @Override
             public void onUnlink() throws IOException {
                 standalone.add(b.group.view().hasSingleMember());
                 throw new IOException("the disk is full");
             }
         };
         b.pairing().participants = List.of(failing, failing);
+        a.pairing().participants = List.of(failing);
+        for (Pairing.Action action : List.of(Pairing.Action.UNLINK, Pairing.Action.FORGET)) {
+            assertThat(a.pairing().plan(action, Optional.of(b.id())).warnings()).contains(b.id() + " has the only key");
+        }
 
         b.pairing().unlink(Approval.ANY, TestAgent.OPERATOR);
 

@@ -62,4 +62,13 @@ public interface LinkParticipant {
      * @throws IOException if the data cannot be added; the host stays unlinked
      */
     default void onUnlink() throws IOException {}
+
+    /**
+     * Returns one sentence for each thing that the group would lose if the host were unlinked. Must not block.
+     *
+     * @since 3.1
+     */
+    default List<String> unlinkWarnings(HostId host) {
+        return List.of();
+    }
 }
