@@ -256,7 +256,9 @@ function Snapshots({ page, all, volumes }: { page: Page; all: SnapshotRow[]; vol
               {one.application && <span class="cell-why">{one.application}</span>}
             </td>
             <td data-label="Size">{bytes(one.bytes)}</td>
-            <td data-label="Stored on">{one.copies.join(', ') || 'No reachable host'}</td>
+            <td data-label="Stored on">
+              {one.copies.join(', ') || (one.keyHolders.length ? 'No reachable host' : 'No reachable host has its key')}
+            </td>
             <td class="end">
               <div style={{ ...BUTTONS, width: 'max-content' }}>
                 <Button label={`Files of the snapshot ${one.name}`} reason={notAdmin} onClick={() => browse(one)}>

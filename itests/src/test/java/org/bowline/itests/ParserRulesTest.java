@@ -85,7 +85,7 @@ class ParserRulesTest {
                             "base/JarHeaders", "checks the size of the index first",
                             "content/OuterCompression", "streams, with a limited window and ratio",
                             "content/ChunkCompression", "one chunk",
-                            "volumes/Compression", "one chunk",
+                            "volumes/ChunkCodec", "one chunk",
                             "peers/PresenceMessageCodec", "one message of 1 MiB")),
             new Rule(
                     "DocumentBuilderFactory|SAXParserFactory|XMLInputFactory|ObjectInputStream",

@@ -17,6 +17,7 @@ import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotRefusals;
 
 /**
  * Derives the status of one volume. A pure function of its components.
@@ -129,7 +130,27 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         }
         return policy.copies() == 0
                 ? Verdict.expected(State.UNPROTECTED, "The settings ask for local snapshots only")
-                : Verdict.expected(State.PROTECTED, "");
+                : protectionOfKey(newestWithCopies(1).orElseThrow());
+    }
+
+    /** This is not reported as a problem, because only the user knows whether a site backup still exists. */
+    private Verdict protectionOfKey(Snapshot newest) {
+        List<HostId> keyHolders = cluster.copies().reachableKeyHolders(newest);
+        if (keyHolders.size() > 1) {
+            return Verdict.expected(State.PROTECTED, "");
+        }
+        HostId only = keyHolders.get(0);
+        return Verdict.expected(
+                only.equals(volume.source().host()) ? State.DEGRADED : State.PROTECTED,
+                "Only " + cluster.name(only)
+                        + " has the key of the copies. If that host is lost, they are useless without a site backup that has the key");
+    }
+
+    private boolean lacksKey() {
+        return cluster.snapshots()
+                .newest(volume.source())
+                .filter(newest -> !cluster.copies().hasKey(newest))
+                .isPresent();
     }
 
     private Verdict unused() {
@@ -139,6 +160,12 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                 .filter(last ->
                         last.trigger() == Trigger.RELEASED && cluster.copies().isAvailable(last))
                 .isPresent();
+        if (!saved && lacksKey()) {
+            return Verdict.problem(
+                    State.UNUSED,
+                    describe("has no readable snapshot of its last state"),
+                    SnapshotRefusals.NO_KEY.fix());
+        }
         if (!saved && !cluster.policy().excludes(source.namespace())) {
             return failure.isEmpty() && cluster.copies().isReachable(source.host())
                     ? Verdict.expected(State.UNUSED, "The last snapshot is pending")
@@ -192,7 +219,8 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
 
     private Optional<Snapshot> newestWithCopies(int count) {
         return cluster.snapshots().ofVolume(volume.source().volume()).stream()
-                .filter(snapshot -> holders(snapshot).size() >= count)
+                .filter(snapshot ->
+                        holders(snapshot).size() >= count && cluster.copies().hasKey(snapshot))
                 .findFirst();
     }
 
@@ -211,7 +239,10 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         sentences.add("The volume " + volume.source().claim() + " " + condition);
         sentences.add(newestWithCopies(1)
                 .map(snapshot -> "Its newest copy is from " + snapshot.time().truncatedTo(ChronoUnit.SECONDS))
-                .orElse("No other reachable node has a copy"));
+                .orElse(
+                        lacksKey()
+                                ? "No reachable host has the key of its snapshots"
+                                : "No other reachable node has a copy"));
         if (!failure.isEmpty()) {
             sentences.add(failure);
         } else if (!cluster.isGone(volume.source().host())) {

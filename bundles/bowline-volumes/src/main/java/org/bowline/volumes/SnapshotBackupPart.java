@@ -13,7 +13,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bowline.api.DisplayName;
 import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.chunks.ChunkStore;
@@ -31,6 +34,7 @@ import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.volumes.control.BackupSelection;
 import org.bowline.volumes.control.ClusterReader;
 import org.bowline.volumes.control.Snapshotter;
+import org.bowline.volumes.keys.MasterKey;
 import org.bowline.volumes.node.LocalStore;
 import org.bowline.volumes.node.Replicator;
 import org.bowline.volumes.state.Copies;
@@ -38,6 +42,7 @@ import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.bowline.volumes.tree.ChunkFiles;
 import org.bowline.volumes.tree.MalformedTreeException;
 import org.bowline.volumes.tree.StreamedTrees;
@@ -51,7 +56,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds a new snapshot of each volume to a site backup, and imports the snapshots after a site restore.
- * {@code snapshots.json} lists them. Their data is in {@link ChunkFiles}.
+ * {@code snapshots.json} lists them, and {@code keys.json} has the master keys. Their data is in {@link ChunkFiles}.
  *
  * <p>Owns the thread {@code bowline-snapshots-import}.
  */
@@ -59,6 +64,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotBackupPart.class);
     private static final String INDEX = ChunkFiles.INDEX;
+    private static final String KEYS = ChunkFiles.KEYS;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
     private static final int IMPORT_BATCH = 100; // snapshots in one log entry
 
@@ -116,7 +122,7 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
 
     @Override
     public boolean includes(String path) {
-        return path.equals(INDEX) || ChunkFiles.isChunkFile(path);
+        return path.equals(INDEX) || path.equals(KEYS) || ChunkFiles.isChunkFile(path);
     }
 
     @Override
@@ -168,7 +174,8 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
         try {
             fetch(snapshot);
             local.use(store -> {
-                StreamedTrees.check(store, snapshot.root(), dataDirectory());
+                StreamedTrees.check(
+                        store, new ChunkCodec(local.keys().keyOf(snapshot)), snapshot.root(), dataDirectory());
                 return snapshot;
             });
         } catch (MalformedTreeException e) {
@@ -219,15 +226,18 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
         Prepared backup = Objects.requireNonNull(prepared, "the backup has not been prepared");
         // An empty index makes a restore forget the snapshots that the backup omits.
         if (!backup.selection().snapshots().isEmpty() || !catalog.index().all().isEmpty()) {
-            List<Snapshot> written = local.use(store -> {
+            local.use(store -> {
                 List<Snapshot> snapshots = toWrite(backup);
                 for (Snapshot snapshot : snapshots) {
                     fetch(snapshot);
                 }
+                List<MasterKey> keys = local.keys().all(); // all of them, for the copies on hosts that survive
+                requireKeys(snapshots, keys);
+                archive.add(KEYS, Json.bytes(keys));
+                archive.add(INDEX, Json.bytes(snapshots));
                 ChunkFiles.write(store, snapshots.stream().map(Snapshot::root).toList(), archive);
                 return snapshots;
             });
-            archive.add(INDEX, Json.bytes(written));
         }
     }
 
@@ -239,8 +249,22 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     @Override
     public void prepareRestore(Path directory, HostId host) throws IOException {
         if (Files.exists(directory)) {
-            readIndex(directory);
+            requireKeys(readIndex(directory), readKeys(directory));
         }
+    }
+
+    private static void requireKeys(List<Snapshot> snapshots, List<MasterKey> keys) throws IOException {
+        Set<String> ids = keys.stream().map(MasterKey::id).collect(Collectors.toSet());
+        for (Snapshot snapshot : snapshots) {
+            if (!ids.contains(snapshot.key().master())) {
+                throw new IOException(KEYS + " lacks the key for the snapshot of "
+                        + DisplayName.sanitise(snapshot.source().claim(), 320));
+            }
+        }
+    }
+
+    private static List<MasterKey> readKeys(Path directory) throws IOException {
+        return List.of(Json.read(Files.readAllBytes(directory.resolve(KEYS)), MasterKey[].class));
     }
 
     private static List<Snapshot> readIndex(Path directory) throws IOException {
@@ -287,8 +311,10 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     }
 
     private void importAll(Path directory) throws IOException {
+        local.keys().add(readKeys(directory));
+        local.keys().publish();
         for (Path file : FileTree.children(directory)) {
-            if (!file.endsWith(INDEX)) {
+            if (ChunkFiles.isChunkFile(file.getFileName().toString())) {
                 local.use(store -> importChunks(store, file));
             }
         }

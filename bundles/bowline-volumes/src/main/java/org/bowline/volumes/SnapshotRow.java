@@ -19,7 +19,8 @@ import org.bowline.volumes.state.Snapshot;
  * @param application the application, version and revision that wrote the data, if known
  * @param bytes the total size of the files
  * @param pauseMillis how long the pods were paused
- * @param copies the names of the reachable hosts that have the whole snapshot
+ * @param copies the names of the reachable hosts that have the whole snapshot; empty if none has its key
+ * @param keyHolders the names of the reachable hosts that can decrypt the snapshot
  * @param verified when the least recently verified copy was last read back from disk; empty if one never was
  */
 public record SnapshotRow(
@@ -32,6 +33,7 @@ public record SnapshotRow(
         long bytes,
         long pauseMillis,
         List<String> copies,
+        List<String> keyHolders,
         Optional<Instant> verified) {
     static SnapshotRow of(Snapshot snapshot, List<HostId> holders, Copies copies, Function<HostId, String> names) {
         return new SnapshotRow(
@@ -43,7 +45,11 @@ public record SnapshotRow(
                 snapshot.time().truncatedTo(ChronoUnit.SECONDS),
                 snapshot.contents().bytes(),
                 snapshot.contents().pauseMillis(),
-                holders.stream().map(names).sorted().toList(),
+                copies.hasKey(snapshot) ? holders.stream().map(names).sorted().toList() : List.of(),
+                copies.reachableKeyHolders(snapshot).stream()
+                        .map(names)
+                        .sorted()
+                        .toList(),
                 copies.verified(snapshot));
     }
 }

@@ -39,7 +39,10 @@ public record VolumeStatus(
         @JsonProperty("protected")
         PROTECTED,
 
-        /** Another node has a recent snapshot, but a copy is missing or the last snapshot failed. */
+        /**
+         * Another node has a recent snapshot, but a copy is missing, the last snapshot failed, or only the volume's
+         * host has the key.
+         */
         @JsonProperty("degraded")
         DEGRADED,
 

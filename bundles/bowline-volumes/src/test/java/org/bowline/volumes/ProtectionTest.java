@@ -253,4 +253,26 @@ class ProtectionTest {
         cluster.addVolume("shop/data", new HostId("e".repeat(HostId.LENGTH)), Use.REPLACED);
         assertThat(status(1, "").note()).contains("no longer linked", "volume:delete");
     }
+
+    @Test
+    void copiesProtectAVolumeOnlyAsWellAsTheirKeyIsKept() {
+        Snapshot snapshot = cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.keyHolders.retainAll(List.of(A, TestCluster.D));
+        assertThat(status(0, "").note()).isEmpty();
+
+        cluster.lost.add(TestCluster.D);
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+        assertThat(status(0, "").note()).contains("edge-a", "site backup");
+
+        cluster.keyHolders.remove(A);
+        assertThat(state("")).isEqualTo(State.UNPROTECTED);
+        assertThat(problem().detail()).contains("key");
+        assertThat(SnapshotRow.of(snapshot, List.of(B), cluster.view().copies(), cluster.view()::name)
+                        .copies())
+                .isEmpty();
+
+        cluster.lost.clear();
+        assertThat(state("")).isEqualTo(State.PROTECTED);
+        assertThat(status(0, "").note()).contains("edge-d", "site backup");
+    }
 }

@@ -25,6 +25,7 @@ import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotIndex;
+import org.bowline.volumes.tree.TestTree;
 
 /** Builds the input of the rules. It starts with four nodes, and one old volume on the first. */
 public final class TestCluster {
@@ -40,6 +41,7 @@ public final class TestCluster {
     /** The nodes that are lost, although presence does not show that yet. */
     public final Set<HostId> justLost = new HashSet<>();
 
+    public final Set<HostId> keyHolders = new HashSet<>(nodes);
     public final Set<HostId> rebooting = new HashSet<>();
     public final Set<HostId> agentDown = new HashSet<>();
     public final Set<HostId> leaving = new HashSet<>();
@@ -84,7 +86,8 @@ public final class TestCluster {
     public Snapshot add(Source volume, Trigger trigger, long minutesAgo, HostId... holders) {
         long number = snapshots.size() + 1L;
         Digest root = new Digest(Digest.PREFIX + "%064x".formatted(number));
-        Snapshot.Contents contents = new Snapshot.Contents(root, NOW.minusSeconds(60 * minutesAgo), 1, 0);
+        Snapshot.Contents contents =
+                new Snapshot.Contents(root, TestTree.KEY.id(), NOW.minusSeconds(60 * minutesAgo), 1, 0);
         Map<HostId, Long> serials = Stream.of(holders).collect(Collectors.toMap(host -> host, host -> number));
         snapshots.add(
                 0, new Snapshot(number, minutesAgo + "m", trigger, volume, contents, serials, holders.length > 1));
@@ -139,7 +142,10 @@ public final class TestCluster {
                 names,
                 new VolumeIndex(volumes),
                 new SnapshotIndex(snapshots),
-                new Copies(reports),
+                new Copies(
+                        reports,
+                        keyHolders.stream()
+                                .collect(Collectors.toMap(host -> host, host -> Set.of(TestTree.MASTER.id())))),
                 policy);
     }
 }

@@ -36,6 +36,7 @@ import org.bowline.volumes.node.Replicator;
 import org.bowline.volumes.node.SnapshotOffers;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotSettings;
+import org.bowline.volumes.tree.TestTree;
 
 /** Linked hosts that store snapshots on disk, and copy them over an in-memory network. All are control-plane nodes. */
 public final class TestSite implements AutoCloseable {
@@ -56,6 +57,10 @@ public final class TestSite implements AutoCloseable {
         }
         leader.setDesiredVoters(agents.stream().map(agent -> agent.id).collect(Collectors.toSet()));
         setLeaving(Set.of());
+        for (Agent agent : agents) {
+            agent.store.keys().add(List.of(TestTree.MASTER));
+            agent.store.keys().publish();
+        }
     }
 
     public static MemorySettings defaultSettings() {

@@ -137,6 +137,6 @@ final class BackupContents {
                 .findFirst()
                 .orElseThrow(() ->
                         new RefusedException(Refusal.NOT_FOUND, "The backup has no volume of the claim " + claim));
-        return new TreeFiles(volumes.trees(), snapshot.root());
+        return new TreeFiles(volumes.trees(), volumes.codec(snapshot), snapshot.root());
     }
 }

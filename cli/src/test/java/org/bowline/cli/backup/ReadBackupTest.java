@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
-import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -14,17 +14,22 @@ import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.cli.release.Offline;
+import org.bowline.volumes.keys.AesSiv;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Writes backups as backup-format.md describes them, without the modules' writers, so it also checks that page. */
 class ReadBackupTest {
     private static final String HOST = "a".repeat(26);
+    private static final byte[] MASTER = new byte[32];
+    private static final String KEYS = "data/snapshots-backup/keys.json";
     private static final String CHUNKS = "data/snapshots-backup/1.chunks";
 
     @TempDir
@@ -49,25 +56,29 @@ class ReadBackupTest {
         output = directory.resolve("rows");
         key = newKey();
         new Random(1).nextBytes(rows);
-        byte[] block = frame(rows, false);
-        ByteBuffer page = ByteBuffer.allocate(1000).put((byte) 0).putShort((short) 1);
-        page.put(Sha256.digest().digest(block));
+        byte[] block = chunk(new byte[] {0}, rows);
+        ByteBuffer header = ByteBuffer.allocate(36).put((byte) 2).put((byte) 0).putShort((short) 1);
+        header.put(Sha256.digest().digest(block));
+        ByteBuffer page = ByteBuffer.allocate(1000);
         entry(page, "", 0040755, 0);
         entry(page, "\0db", 0040700, 0);
         entry(page, "\0db\0rows", 0100600, rows.length);
         page.put((byte) 0).putLong(0);
-        byte[] root = frame(Arrays.copyOf(page.array(), page.position()), true);
+        byte[] root = chunk(header.array(), Arrays.copyOf(page.array(), page.position()));
 
         put("backup.json", """
                 {"format": 1, "host": "%s", "name": "edge-1", "time": "2026-01-02T00:00:00Z", "version": "0.1.0",
                  "endpoints": [], "parts": [], "site": {"parts": [], "hosts": [], "virtualIp": ""}}
                 """.formatted(HOST));
-        members.put("data/snapshots-backup/0.chunks", withLength(root));
-        members.put(CHUNKS, withLength(block));
+        putKey(MASTER);
         put("data/snapshots-backup/snapshots.json", """
                 [{"name": "first", "holders": {}, "source": {"claim": "shop/data", "volume": "pvc-1", "host": "%s"},
-                  "contents": {"root": "sha256:%s", "time": "2026-01-01T00:00:00Z", "bytes": 200000}}]
-                """.formatted(HOST, Sha256.hex(root)));
+                  "contents": {"root": "sha256:%s", "time": "2026-01-01T00:00:00Z", "bytes": 200000,
+                               "key": {"master": "%s", "claim": "shop/data", "host": "%1$s"}}}]
+                """.formatted(
+                        HOST, Sha256.hex(root), Sha256.hex(MASTER).substring(0, 32)));
+        members.put("data/snapshots-backup/0.chunks", withLength(root));
+        members.put(CHUNKS, withLength(block));
         members.put("data/store/objects/" + Sha256.hex(rows), rows);
         write();
     }
@@ -84,10 +95,16 @@ class ReadBackupTest {
         page.put(new byte[3 * 8 + 2 + 4 + 4]); // times, inode, flags, link target and attributes
     }
 
-    private static byte[] frame(byte[] data, boolean root) {
-        try (ZstdCompressCtx zstd = new ZstdCompressCtx()) {
-            return zstd.setChecksum(root).compress(data);
-        }
+    private static byte[] chunk(byte[] header, byte[] data) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA512");
+        mac.init(new SecretKeySpec(MASTER, mac.getAlgorithm()));
+        byte[] volumeKey = mac.doFinal(("bowline-volume " + HOST + " shop/data").getBytes(StandardCharsets.UTF_8));
+        byte[] frame = Zstd.compress(data);
+        return new AesSiv(volumeKey).encrypt(header, frame, frame.length);
+    }
+
+    private void putKey(byte[] master) {
+        put(KEYS, "[{\"secret\": \"%s\"}]".formatted(HexFormat.of().formatHex(master)));
     }
 
     private static byte[] withLength(byte[] chunk) {
@@ -181,5 +198,16 @@ class ReadBackupTest {
         assertThat(run(2, "extract", "shop/data", "db/rows")).contains("--output");
         newKey();
         assertThat(run(5, "verify")).contains("another key");
+    }
+
+    @Test
+    void findsThatTheKeyOfASnapshotIsWrongOrMissing() throws Exception {
+        putKey(Arrays.copyOf(rows, MASTER.length));
+        write();
+        assertThat(run(5, "verify")).contains("shop/data", "keys.json");
+
+        members.remove(KEYS);
+        write();
+        assertThat(run(5, "verify")).contains("shop/data", "keys.json");
     }
 }

@@ -181,7 +181,7 @@ class SnapshotsLongIT extends ApplicationScenario {
             site.killAgent(agent);
             site.on(
                     agent,
-                    "cd %s/data; mv snapshots old; mkdir snapshots; mount -t tmpfs -o size=2g small snapshots; mv old/* snapshots; cat /dev/zero >snapshots/filler || true"
+                    "cd %s/data; mv snapshots old; mkdir snapshots; mount -t tmpfs -o size=3g small snapshots; mv old/* snapshots; cat /dev/zero >snapshots/filler || true"
                             .formatted(agent.base()));
             site.startAgent(agent);
             awaitHealthy(3);

@@ -17,12 +17,15 @@ import org.junit.jupiter.api.Test;
 /** Combinations of operations that could lose data. Each test can run alone; those that shrink the site come last. */
 class VolumeCasesLongIT extends VolumeCasesScenario {
     private static final int PARTIAL_FAILURE = 9;
+    private static final String PRIVATE = "payroll-7f3a9c"; // so short that compression would not hide it
 
     @Test
     @Order(1)
     void aSnapshotIsReadBesideTheLiveVolume() throws Exception {
         begin("beside", edge(2));
+        site.on(edge(2), "echo %1$s >%2$s/%1$s".formatted(PRIVATE, site.volumePath(claim())));
         String name = snapshot(namespace);
+        assertWorkersCannotReadTheirCopies();
         write("two");
         String pod = podUid();
 
@@ -40,6 +43,16 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         awaitAudit("volume.extract", "rows from the snapshot " + name);
         eventually(() -> assertThat(site.volume(claim()).at("/newest/verified").textValue())
                 .isNotBlank());
+    }
+
+    private void assertWorkersCannotReadTheirCopies() throws Exception {
+        assertThat(site.volume(claim()).at("/newest/copies")).hasSize(2);
+        assertThat(shell(0, "volume:list")).contains("Only edge-1 has the key");
+        for (Agent worker : List.of(edge(2), edge(3))) {
+            String search = "cd %s/data && test ! -e snapshot-keys && { grep -rl %s snapshots || [ $? = 1 ]; }";
+            assertThat(site.on(worker, search.formatted(worker.base(), PRIVATE)))
+                    .isBlank();
+        }
     }
 
     @Test

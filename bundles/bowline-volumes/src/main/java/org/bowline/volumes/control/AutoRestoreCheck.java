@@ -125,8 +125,7 @@ public final class AutoRestoreCheck implements SiteCheck {
         for (String namespace : cluster.policy().autoRestore()) {
             for (Source volume : cluster.volumes().bound(namespace)) {
                 cluster.snapshots().ofVolume(volume.volume()).stream()
-                        .filter(snapshot ->
-                                !cluster.copies().elsewhere(snapshot).isEmpty())
+                        .filter(snapshot -> cluster.copies().isAvailableElsewhere(snapshot))
                         .findFirst()
                         .flatMap(OriginCheck::originToMatch)
                         .ifPresent(origin -> origins.put(volume.claim(), origin));

@@ -165,7 +165,7 @@ public final class ClusterReader {
                 all.names(),
                 all.volumes(),
                 all.snapshots(),
-                new Copies(stopped),
+                new Copies(stopped, all.copies().keys()),
                 all.policy());
     }
 

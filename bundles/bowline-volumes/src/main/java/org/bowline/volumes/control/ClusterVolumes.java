@@ -5,8 +5,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
@@ -14,9 +16,11 @@ import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.node.OfferRules;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Policy;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotIndex;
+import org.bowline.volumes.state.SnapshotRefusals;
 
 /**
  * Everything that the rules of this module decide on, at one moment. The cost of comparing two instances does not
@@ -52,7 +56,11 @@ public record ClusterVolumes(
             return false;
         }
         Source source = volume.source();
-        boolean taken = snapshots.newestIs(source, Trigger.RELEASED);
+        boolean taken = snapshots
+                .newest(source)
+                .filter(last -> last.trigger() == Trigger.RELEASED
+                        && !copies.keyHolders(last).isEmpty())
+                .isPresent();
         return switch (volume.use()) {
             case BOUND -> false;
             case REPLACED -> !taken;
@@ -73,6 +81,18 @@ public record ClusterVolumes(
     boolean hasNoIntactCopy(Source volume) {
         return snapshots.ofVolume(volume.volume()).stream()
                 .allMatch(snapshot -> !copies.isAvailable(snapshot) && copies.isSettled(snapshot));
+    }
+
+    /** Throws if the snapshot exists, but no reachable host can decrypt it. */
+    void requireKey(Optional<Snapshot> snapshot) throws RefusedException {
+        if (snapshot.isPresent() && !copies.hasKey(snapshot.get())) {
+            throw new RefusedException(
+                    SnapshotRefusals.NO_KEY,
+                    "No reachable host has the key of the snapshot %s of %s"
+                            .formatted(
+                                    snapshot.get().name(),
+                                    snapshot.get().source().claim()));
+        }
     }
 
     public ClusterVolumes with(SnapshotIndex newer) {

@@ -54,6 +54,8 @@ record DepartureRules(ClusterVolumes cluster) {
 
     Plan loss(HostId host) {
         Plan.Builder plan = newPlan(List.of(host));
+        KeyLossWarning.of(host, cluster.name(host), cluster.snapshots(), cluster.copies())
+                .ifPresent(plan::warning);
         for (Volume volume : currentOn(host)) {
             add(plan, volume, staysOn(host));
             warnUnavailable(plan, volume.source());
@@ -84,6 +86,8 @@ record DepartureRules(ClusterVolumes cluster) {
         if (!current.isEmpty()) {
             plan.stays(
                     "No volume is erased. In a new cluster with its host, a claim with the same namespace and name gets its volume back");
+            plan.stays(
+                    "The control-plane hosts keep the keys of the snapshots. Keep one of those hosts linked, or take a site backup");
             plan.warning(
                     "The deletion does not wait for the last snapshots. Check volume:list before you turn a host off");
         }
@@ -132,7 +136,7 @@ record DepartureRules(ClusterVolumes cluster) {
 
     private String newestCopy(Source volume) {
         return cluster.snapshots().ofVolume(volume.volume()).stream()
-                .filter(snapshot -> !cluster.copies().elsewhere(snapshot).isEmpty())
+                .filter(snapshot -> cluster.copies().isAvailableElsewhere(snapshot))
                 .findFirst()
                 .map(snapshot -> "The newest snapshot on another host is from "
                         + snapshot.time().truncatedTo(ChronoUnit.SECONDS))

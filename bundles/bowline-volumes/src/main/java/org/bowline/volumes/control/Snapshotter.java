@@ -16,6 +16,11 @@ import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.api.Volumes.Watcher;
+import org.bowline.volumes.keys.KeyId;
+import org.bowline.volumes.keys.MasterKey;
+import org.bowline.volumes.keys.VolumeKey;
+import org.bowline.volumes.node.LocalStore;
+import org.bowline.volumes.node.MasterKeys;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
@@ -51,17 +56,20 @@ public final class Snapshotter {
     private final ClusterReader reader;
     private final SnapshotCatalog catalog;
     private final NodeTasks tasks;
+    private final MasterKeys keys;
 
     @Activate
     public Snapshotter(
             @Reference KubernetesAccess kubernetes,
             @Reference ClusterReader reader,
             @Reference SnapshotCatalog catalog,
-            @Reference NodeTasks tasks) {
+            @Reference NodeTasks tasks,
+            @Reference LocalStore local) {
         this.kubernetes = kubernetes;
         this.reader = reader;
         this.catalog = catalog;
         this.tasks = tasks;
+        keys = local.keys();
     }
 
     /**
@@ -141,19 +149,23 @@ public final class Snapshotter {
                         || trigger == Trigger.PRECOPY
                 ? List.of()
                 : Pods.readHooks(kubernetes, volumes);
-        NodeTasks.Take request = new NodeTasks.Take(
-                names,
-                hooks,
-                trigger == Trigger.PRECOPY ? Duration.ZERO : cluster.policy().maxPause());
+        Duration maxPause =
+                trigger == Trigger.PRECOPY ? Duration.ZERO : cluster.policy().maxPause();
         boolean listed;
         do {
+            MasterKey master = keys.current(kubernetes);
+            Map<String, VolumeKey> volumeKeys = volumes.stream()
+                    .collect(Collectors.toMap(Source::volume, volume -> master.derive(volume.claim(), host)));
+            NodeTasks.Take request = new NodeTasks.Take(volumeKeys, hooks, maxPause);
             // Another capture that is listed from now on may be the later one. The host then repeats this one.
             List<Long> newest = newestNumbers(volumes);
             Map<String, Snapshot.Contents> reply =
-                    tasks.take(host, jobId + "/" + label.name() + names, request, watcher);
+                    tasks.take(host, jobId + "/" + label.name() + names + master.id(), request, watcher);
             watcher.check();
             refuseIfAny(awaitingBackup(volumes)); // the import may have finished in the meantime
-            listed = listIf(() -> newestNumbers(volumes).equals(newest), contentsOf(volumes, reply), label);
+            boolean rotated = !keys.current(kubernetes).equals(master);
+            listed = !rotated
+                    && listIf(() -> newestNumbers(volumes).equals(newest), contentsOf(volumes, master, reply), label);
         } while (!listed);
     }
 
@@ -165,15 +177,16 @@ public final class Snapshotter {
                 .toList();
     }
 
-    private Map<Source, Snapshot.Contents> contentsOf(List<Source> volumes, Map<String, Snapshot.Contents> reply)
-            throws IOException {
+    private Map<Source, Snapshot.Contents> contentsOf(
+            List<Source> volumes, MasterKey master, Map<String, Snapshot.Contents> reply) throws IOException {
         ClusterVolumes cluster = read();
         Map<Source, Snapshot.Contents> checked = new HashMap<>();
         for (Source volume : volumes) {
             Origin origin = catalog.origins().of(volume.volume()).orElse(null);
+            KeyId key = new KeyId(master.id(), volume.claim(), volume.host());
             checked.put(
                     volume,
-                    validate(cluster, volume, reply.get(volume.volume()), Instant.now())
+                    validate(cluster, volume, key, reply.get(volume.volume()), Instant.now())
                             .withOrigin(origin));
         }
         return checked;
@@ -181,12 +194,15 @@ public final class Snapshotter {
 
     /** Checks what an untrusted host has returned for its volume. The result's time is not in the future. */
     static Snapshot.Contents validate(
-            ClusterVolumes cluster, Source volume, Snapshot.@Nullable Contents contents, Instant now)
+            ClusterVolumes cluster, Source volume, KeyId key, Snapshot.@Nullable Contents contents, Instant now)
             throws RefusedException {
         String host = cluster.name(volume.host());
         if (contents == null || Duration.between(contents.time(), now).abs().compareTo(MAX_CLOCK_SKEW) >= 0) {
             throw new RefusedException(
                     SnapshotRefusals.FAILED, host + " returned an invalid snapshot. Check its clock");
+        }
+        if (!contents.key().equals(key)) { // a restore would send that key to the host
+            throw new RefusedException(SnapshotRefusals.FAILED, host + " returned a snapshot with another key");
         }
         boolean ofAnotherClaim = cluster.snapshots().stored().stream()
                 .anyMatch(other -> other.root().equals(contents.root())

@@ -191,6 +191,7 @@ final class VolumePlanner {
     }
 
     private Snapshot available(Source volume, String name) throws RefusedException {
+        cluster.requireKey(find(volume, name));
         return find(volume, name)
                 .filter(cluster.copies()::isAvailable)
                 .orElseThrow(() -> new RefusedException(
@@ -211,6 +212,7 @@ final class VolumePlanner {
                 return candidate.name();
             }
         }
+        cluster.requireKey(cluster.snapshots().newest(volumes.get(0)));
         throw new RefusedException(
                 SnapshotRefusals.NO_COPY, "No reachable host has a snapshot of " + describe(volumes));
     }

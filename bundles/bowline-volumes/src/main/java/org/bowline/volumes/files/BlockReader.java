@@ -20,7 +20,7 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.tree.Block;
-import org.bowline.volumes.tree.Compression;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.TreeReader;
 import org.bowline.volumes.tree.TreeWriter;
@@ -56,6 +56,7 @@ final class BlockReader implements Closeable {
     }
 
     private final ChunkStore store;
+    private final ChunkCodec codec;
     private final PageSpool spool;
     private final Watcher deadline;
     private final ExecutorService pool = ThreadPools.queued("bowline-snapshot-read", THREADS);
@@ -63,8 +64,9 @@ final class BlockReader implements Closeable {
     private final ByteBuffer small = ByteBuffer.allocateDirect(Block.SIZE);
     private final Queue<Addition> pending = new ArrayDeque<>();
 
-    BlockReader(ChunkStore store, PageSpool spool, Watcher deadline) {
+    BlockReader(ChunkStore store, ChunkCodec codec, PageSpool spool, Watcher deadline) {
         this.store = store;
+        this.codec = codec;
         this.spool = spool;
         this.deadline = deadline;
     }
@@ -96,7 +98,7 @@ final class BlockReader implements Closeable {
 
     private Future<Optional<Block>> resolve(Block patch) {
         return submit(own -> {
-            own.direct().put(0, Compression.load(store::read, patch.chunk(), false));
+            own.direct().put(0, codec.loadBlock(store::read, patch.chunk()));
             spool.apply(patch, own.direct());
             Block block = store(own, Block.SIZE, patch.index(), null);
             spool.remember(block, own.direct());
@@ -139,7 +141,7 @@ final class BlockReader implements Closeable {
         small.get(0, data);
         return pool.submit(() -> data.length == 0
                 ? Optional.empty()
-                : Optional.of(new Block(0, Compression.store(store, data, data.length), new byte[0])));
+                : Optional.of(new Block(0, codec.storeBlock(store, data, data.length), new byte[0])));
     }
 
     /** Adds the queued entries and blocks to their tree, except for the given number. */
@@ -198,7 +200,7 @@ final class BlockReader implements Closeable {
         if (old != null && Arrays.equals(old.fingerprint(), fingerprint)) {
             return new Block(index, old.hash(), fingerprint);
         }
-        return new Block(index, Compression.store(store, own.heap(), length), fingerprint);
+        return new Block(index, codec.storeBlock(store, own.heap(), length), fingerprint);
     }
 
     @Override

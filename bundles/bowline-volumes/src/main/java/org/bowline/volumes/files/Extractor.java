@@ -20,7 +20,7 @@ import org.bowline.base.process.FileTree;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.volumes.files.DiskUsage.Disk;
 import org.bowline.volumes.tree.Block;
-import org.bowline.volumes.tree.Compression;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
 import org.bowline.volumes.tree.TreeReader;
@@ -36,6 +36,7 @@ public final class Extractor {
     private static final byte[] ZEROS = new byte[PAGE];
 
     private final ChunkStore store;
+    private final ChunkCodec codec;
     private final ValidatingReader tree;
     private final String data;
     private final String links;
@@ -43,9 +44,10 @@ public final class Extractor {
     private final long reserve;
     private final Deque<FileEntry> parents = new ArrayDeque<>();
 
-    private Extractor(ChunkStore store, Digest root, Path directory) throws IOException {
+    private Extractor(ChunkStore store, ChunkCodec codec, Digest root, Path directory) throws IOException {
         this.store = store;
-        tree = new ValidatingReader(store::read, root);
+        this.codec = codec;
+        tree = new ValidatingReader(store::read, codec, root);
         data = Libc.raw(directory.resolve("data"));
         links = Libc.raw(Files.createDirectory(directory.resolve("links")));
         disk = Files.getFileStore(directory);
@@ -59,10 +61,10 @@ public final class Extractor {
     }
 
     /** Estimates how many bytes a tree needs on disk. Holes need none, and hard links count once. */
-    public static long neededSpace(ChunkStore store, Digest root) throws IOException {
+    public static long neededSpace(ChunkStore store, ChunkCodec codec, Digest root) throws IOException {
         long bytes = 0;
         Set<Long> linked = new HashSet<>();
-        TreeReader tree = new TreeReader(store, root);
+        TreeReader tree = new TreeReader(store, codec, root);
         for (int count = 0; tree.hasEntry() && count < FileEntry.MAX_COUNT; tree.advance(), count++) {
             FileStatus status = tree.entry().status();
             long stored = 0;
@@ -81,9 +83,9 @@ public final class Extractor {
      *
      * @param directory an empty directory that no other user can enter; the caller deletes it
      */
-    public static Path extract(ChunkStore store, Digest root, Path directory) throws IOException {
+    public static Path extract(ChunkStore store, ChunkCodec codec, Digest root, Path directory) throws IOException {
         try (OpenFile opened = OpenFile.open(Libc.raw(directory), 0)) { // syncfs reports the errors since this call
-            new Extractor(store, root, directory).run();
+            new Extractor(store, codec, root, directory).run();
             FileTree.delete(directory.resolve("links"));
             opened.syncFileSystem();
         }
@@ -137,7 +139,7 @@ public final class Extractor {
                 RandomAccessFile file = new RandomAccessFile(created.path(), "rw")) {
             for (Block block = tree.nextBlock(); block != null; block = tree.nextBlock()) {
                 checkSpace();
-                byte[] bytes = Compression.load(store::read, block.chunk(), false);
+                byte[] bytes = codec.loadBlock(store::read, block.chunk());
                 boolean sparse = entry.status().sparse();
                 for (int at = 0, length; at < bytes.length; at += length) {
                     length = Math.min(sparse ? PAGE : Block.SIZE, bytes.length - at);

@@ -15,6 +15,7 @@ import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.volumes.api.Volumes.Watcher;
 import org.bowline.volumes.files.BlockReader.Mode;
 import org.bowline.volumes.tree.Block;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
 import org.bowline.volumes.tree.TreeReader;
@@ -38,6 +39,7 @@ public final class VolumeScanner implements Closeable {
     private static final int MAX_REFLINKS = 500; // each is an open file
 
     private final ChunkStore store;
+    private final ChunkCodec codec;
     private final OpenFile directory;
     private final PageSpool spool;
     private final BlockReader blocks;
@@ -49,20 +51,22 @@ public final class VolumeScanner implements Closeable {
     private long files;
     private long bytes;
 
-    /** @param base a complete earlier tree of the directory, or null */
-    public VolumeScanner(ChunkStore store, Path directory, @Nullable Digest base) throws IOException {
-        this(store, directory, base, new PageChecksums());
+    /** @param base a complete earlier tree of the directory with the same key, or null */
+    public VolumeScanner(ChunkStore store, ChunkCodec codec, Path directory, @Nullable Digest base) throws IOException {
+        this(store, codec, directory, base, new PageChecksums());
     }
 
     /** @param checksums shared by the scanners that are open at the same time, which limits their memory */
-    public VolumeScanner(ChunkStore store, Path directory, @Nullable Digest base, PageChecksums checksums)
+    public VolumeScanner(
+            ChunkStore store, ChunkCodec codec, Path directory, @Nullable Digest base, PageChecksums checksums)
             throws IOException {
         this.store = store;
-        changes = new TreeWriter(store).finish();
+        this.codec = codec;
+        changes = new TreeWriter(store, codec).finish();
         root = base == null ? changes : base;
         this.directory = OpenFile.open(Libc.raw(directory), 0);
         spool = new PageSpool(checksums);
-        blocks = new BlockReader(store, spool, this::checkDeadline);
+        blocks = new BlockReader(store, codec, spool, this::checkDeadline);
     }
 
     /** Stores the changes so far, which shortens the next {@link #scan}. */
@@ -97,15 +101,15 @@ public final class VolumeScanner implements Closeable {
 
     /** Applies the captured changes, and returns the root of the tree. The store is not flushed. */
     public Digest merge() throws IOException {
-        TreeReader changed = new TreeReader(store, changes);
+        TreeReader changed = new TreeReader(store, codec, changes);
         if (!changed.hasEntry()) {
             return root;
         }
-        TreeReader base = new TreeReader(store, root);
+        TreeReader base = new TreeReader(store, codec, root);
         if (!base.hasEntry() && reflinks.isEmpty()) { // the first scan has found the whole tree
             return replaceRoot(changes);
         }
-        TreeWriter out = new TreeWriter(store);
+        TreeWriter out = new TreeWriter(store, codec);
         while (changed.hasEntry()) {
             FileEntry entry = changed.entry();
             while (base.compareTo(entry.path()) < 0) {
@@ -134,7 +138,7 @@ public final class VolumeScanner implements Closeable {
     private Digest replaceRoot(Digest next) throws IOException {
         root = next;
         spool.close();
-        changes = new TreeWriter(store).finish();
+        changes = new TreeWriter(store, codec).finish();
         return root;
     }
 
@@ -152,8 +156,8 @@ public final class VolumeScanner implements Closeable {
 
     /** One walk through the directory, which writes a tree of the entries that differ from {@link #root}. */
     private final class Scan {
-        private final TreeReader base = new TreeReader(store, root);
-        private final TreeWriter out = new TreeWriter(store);
+        private final TreeReader base = new TreeReader(store, codec, root);
+        private final TreeWriter out = new TreeWriter(store, codec);
         private final boolean paused;
         private int reflinksLeft;
         private int namesLeft = MAX_NAMES;

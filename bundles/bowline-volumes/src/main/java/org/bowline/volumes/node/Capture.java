@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,7 +19,10 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.volumes.files.PageChecksums;
 import org.bowline.volumes.files.VolumeScanner;
+import org.bowline.volumes.keys.KeyId;
+import org.bowline.volumes.keys.VolumeKey;
 import org.bowline.volumes.state.Snapshot;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.jspecify.annotations.Nullable;
 
 /** One crash-consistent snapshot of several volumes on this host. Not thread-safe; the owner closes it. */
@@ -29,6 +33,7 @@ final class Capture implements Closeable {
 
     private final ChunkStore store;
     private final Map<String, VolumeScanner> scanners = new TreeMap<>(); // by volume
+    private final Map<String, KeyId> keys = new HashMap<>(); // by volume
     private final PageChecksums checksums = new PageChecksums();
     private Instant time = Instant.now();
     private Duration pause = Duration.ZERO;
@@ -37,12 +42,13 @@ final class Capture implements Closeable {
         this.store = store;
     }
 
-    /** @param base the root of a complete earlier snapshot, or null */
-    void add(String volume, Path directory, @Nullable Digest base) throws IOException {
+    /** @param base the root of a complete earlier snapshot with the same key, or null */
+    void add(String volume, Path directory, VolumeKey key, @Nullable Digest base) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " does not exist");
         }
-        scanners.put(volume, new VolumeScanner(store, directory, base, checksums));
+        keys.put(volume, key.id());
+        scanners.put(volume, new VolumeScanner(store, new ChunkCodec(key), directory, base, checksums));
     }
 
     /** Returns the contents of each volume, which are then on disk. */
@@ -60,9 +66,7 @@ final class Capture implements Closeable {
             Map<String, Snapshot.Contents> contents = new HashMap<>();
             for (Map.Entry<String, VolumeScanner> volume : scanners.entrySet()) {
                 VolumeScanner scanner = volume.getValue();
-                contents.put(
-                        volume.getKey(),
-                        new Snapshot.Contents(scanner.merge(), time, scanner.bytes(), pause.toMillis()));
+                contents.put(volume.getKey(), merge(volume.getKey(), scanner));
             }
             if (consistent) {
                 store.flush();
@@ -99,10 +103,15 @@ final class Capture implements Closeable {
         for (Map.Entry<String, VolumeScanner> volume : scanners.entrySet()) {
             VolumeScanner scanner = volume.getValue();
             scanner.copy();
-            contents.put(volume.getKey(), new Snapshot.Contents(scanner.merge(), time, scanner.bytes(), 0));
+            contents.put(volume.getKey(), merge(volume.getKey(), scanner));
         }
         store.flush();
         return contents;
+    }
+
+    private Snapshot.Contents merge(String volume, VolumeScanner scanner) throws IOException {
+        KeyId key = Objects.requireNonNull(keys.get(volume));
+        return new Snapshot.Contents(scanner.merge(), key, time, scanner.bytes(), pause.toMillis());
     }
 
     /** Returns false if a pod has started or stopped, and so may have written during the scan. */

@@ -20,7 +20,7 @@ import org.bowline.api.transport.Frames;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.bowline.volumes.api.Volumes;
-import org.bowline.volumes.tree.Compression;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.bowline.volumes.tree.TreeWalk;
 
 /**
@@ -56,7 +56,7 @@ final class ChunkProtocol {
             for (int at = 0; at < hashes.length; at += HASH) {
                 Digest digest = new Digest(Digest.PREFIX + HexFormat.of().formatHex(hashes, at, at + HASH));
                 byte[] chunk = store.read(digest)
-                        .filter(found -> !Compression.isRoot(found) || allowedRoots.contains(digest))
+                        .filter(found -> !ChunkCodec.isRoot(found) || allowedRoots.contains(digest))
                         .orElse(new byte[0]);
                 out.writeInt(chunk.length);
                 out.write(chunk);
@@ -102,7 +102,7 @@ final class ChunkProtocol {
     }
 
     private static Optional<byte[]> receive(Channel channel, Digest expected) throws IOException {
-        byte[] chunk = read(channel, Compression.MAX_CHUNK, 1);
+        byte[] chunk = read(channel, ChunkCodec.MAX_CHUNK, 1);
         if (chunk.length == 0) {
             return Optional.empty();
         }

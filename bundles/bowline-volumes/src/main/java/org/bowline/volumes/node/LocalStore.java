@@ -88,6 +88,7 @@ public final class LocalStore {
     private final SnapshotCatalog catalog;
     private final Path directory;
     private final AssignmentFiles assignments;
+    private final MasterKeys keys;
     private final ReadWriteLock collecting = new ReentrantReadWriteLock();
     private final Map<Digest, Long> pins = new ConcurrentHashMap<>(); // by System.nanoTime
     private final Set<Digest> abandoned = ConcurrentHashMap.newKeySet();
@@ -115,6 +116,7 @@ public final class LocalStore {
         this.catalog = catalog;
         directory = host.data().resolve("snapshots");
         assignments = new AssignmentFiles(directory.resolve("assignments"));
+        keys = new MasterKeys(host.data().resolve("snapshot-keys"), catalog.keyHolders());
         loop.start();
     }
 
@@ -127,6 +129,10 @@ public final class LocalStore {
                 opened.chunks().close();
             }
         }
+    }
+
+    public MasterKeys keys() {
+        return keys;
     }
 
     /** Saves which snapshots this host stores. Call it before reporting a copy. */

@@ -3,8 +3,6 @@ package org.bowline.volumes.node;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -24,7 +22,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.RefusedException;
-import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Peers;
@@ -34,13 +31,11 @@ import org.bowline.base.process.FileTree;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.spi.shell.CommandOutput;
 import org.bowline.volumes.api.Volumes.Watcher;
-import org.bowline.volumes.files.Extractor;
+import org.bowline.volumes.keys.VolumeKey;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
 import org.bowline.volumes.state.SnapshotRefusals;
-import org.bowline.volumes.state.StoredVolume;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -78,13 +73,10 @@ public final class NodeTasks implements ProtocolHandler {
     public record Space(long volumes, long store, boolean sameDisk) {}
 
     /**
-     * @param volumes the names of the volumes to snapshot together
+     * @param volumes the keys of the volumes to snapshot together, by their names
      * @param maxPause zero for a {@link Snapshot.Trigger#PRECOPY}
      */
-    public record Take(List<String> volumes, List<ContainerHook> hooks, Duration maxPause) {}
-
-    /** @param volume the volume to create; null only to fetch the snapshot */
-    private record Restore(long snapshot, Snapshot.@Nullable Source volume) {}
+    public record Take(Map<String, VolumeKey> volumes, List<ContainerHook> hooks, Duration maxPause) {}
 
     private enum Method {
         TAKE,
@@ -97,11 +89,7 @@ public final class NodeTasks implements ProtocolHandler {
      *
      * @param serial the catalog's serial number, which the host waits for
      */
-    private record Call(
-            String key,
-            long serial,
-            @Nullable Take take,
-            @Nullable Restore restore) {}
+    private record Call(String key, long serial, @Nullable Take take, Restorer.@Nullable Request restore) {}
 
     /** Both fields are null while the task is running. */
     private record Reply(
@@ -112,8 +100,10 @@ public final class NodeTasks implements ProtocolHandler {
             Future<Map<String, Snapshot.Contents>> result,
             @Nullable Take take,
             long polledAt) {
-        boolean hasCapturedAnyOf(List<String> volumes) {
-            return take != null && result.isDone() && !Collections.disjoint(take.volumes(), volumes);
+        boolean hasCapturedAnyOf(Set<String> volumes) {
+            return take != null
+                    && result.isDone()
+                    && !Collections.disjoint(take.volumes().keySet(), volumes);
         }
     }
 
@@ -124,6 +114,7 @@ public final class NodeTasks implements ProtocolHandler {
     private final LocalStore local;
     private final Replicator replicator;
     private final LocalVolumes volumes;
+    private final Restorer restorer;
     private final ExecutorService taking =
             ThreadPools.queued("bowline-snapshot", 1); // two must never pause the same pod
     private final ExecutorService restoring = ThreadPools.queued("bowline-restore", 1);
@@ -144,6 +135,7 @@ public final class NodeTasks implements ProtocolHandler {
         this.local = local;
         this.replicator = replicator;
         this.volumes = volumes;
+        restorer = new Restorer(group, catalog, local, replicator, volumes);
         rpc = new Rpc(new NamedPeers(peers, group), protocol());
         restoring.execute(this::cleanUp);
     }
@@ -177,29 +169,27 @@ public final class NodeTasks implements ProtocolHandler {
 
     /** Returns a host's untrusted report of its free space. */
     public Space space(HostId host) throws IOException {
-        return host.equals(group.view().self()) ? localSpace() : rpc.call(host, Method.SPACE, "", Space.class);
-    }
-
-    private Space localSpace() throws IOException {
-        long store = local.open().space().free();
-        Path directory = existingAncestor(volumes.staging());
-        Object storeDevice = Files.getAttribute(existingAncestor(local.restoreDirectory()), "unix:dev");
-        return new Space(
-                Extractor.freeSpace(directory), store, storeDevice.equals(Files.getAttribute(directory, "unix:dev")));
-    }
-
-    private static Path existingAncestor(Path path) {
-        Path parent = path.toAbsolutePath().getParent();
-        return parent == null || Files.exists(path) ? path : existingAncestor(parent);
+        return host.equals(group.view().self()) ? restorer.space() : rpc.call(host, Method.SPACE, "", Space.class);
     }
 
     /** Copies a snapshot to a host. Unless the volume is null or exists, creates it there from the snapshot. */
     public void restore(HostId host, String key, Snapshot snapshot, Snapshot.@Nullable Source volume, Watcher watcher)
             throws IOException {
         catalog.addHolder(snapshot.number(), host);
-        Call call =
-                new Call(key + "/" + snapshot.number(), catalog.serial(), null, new Restore(snapshot.number(), volume));
-        call(host, Method.RESTORE, call, watcher);
+        Restorer.Request request = new Restorer.Request(snapshot.number(), volume, keysToRestore(snapshot, host));
+        call(host, Method.RESTORE, new Call(key + "/" + snapshot.number(), catalog.serial(), null, request), watcher);
+    }
+
+    /** The target of a move also reads the move's other first copies, to add up the space that they need. */
+    private Map<Long, VolumeKey> keysToRestore(Snapshot snapshot, HostId host) throws IOException {
+        Map<Long, VolumeKey> keys = new HashMap<>();
+        keys.put(snapshot.number(), local.keys().keyOf(snapshot));
+        for (Snapshot precopy : catalog.index().precopies()) {
+            if (precopy.name().equals(snapshot.name()) && precopy.holders().containsKey(host)) {
+                keys.put(precopy.number(), local.keys().keyOf(precopy));
+            }
+        }
+        return keys;
     }
 
     private Map<String, Snapshot.Contents> call(HostId host, Method method, Call call, Watcher watcher)
@@ -247,7 +237,7 @@ public final class NodeTasks implements ProtocolHandler {
                 throw new IOException(client + " is not a leader");
             }
             Method method = request.operation(Method.class);
-            return method == Method.SPACE ? localSpace() : poll(method, request.argument(Call.class));
+            return method == Method.SPACE ? restorer.space() : poll(method, request.argument(Call.class));
         });
     }
 
@@ -296,7 +286,11 @@ public final class NodeTasks implements ProtocolHandler {
         return switch (method) {
             case SPACE -> throw new IllegalArgumentException("not a task");
             case TAKE -> taking.submit(() -> runTake(Objects.requireNonNull(call.take(), "take")));
-            case RESTORE -> restoring.submit(() -> runRestore(Objects.requireNonNull(call.restore(), "restore")));
+            case RESTORE ->
+                restoring.submit(() -> {
+                    restorer.restore(Objects.requireNonNull(call.restore(), "restore"));
+                    return Map.of();
+                });
         };
     }
 
@@ -306,31 +300,34 @@ public final class NodeTasks implements ProtocolHandler {
                 .toList();
         return local.use(store -> {
             try (Capture capture = new Capture(store)) {
-                for (String volume : request.volumes()) {
+                for (String volume : request.volumes().keySet()) {
+                    VolumeKey key = request.volumes().get(volume);
                     Optional<Snapshot> base = Stream.concat(
                                     catalog.index().precopies().stream(), catalog.index().ofVolume(volume).stream())
                             .filter(one -> one.source().volume().equals(volume))
+                            .filter(one -> one.key().equals(key.id()))
                             .filter(replicator::isComplete)
                             .findFirst();
                     capture.add(
                             volume,
                             volumes.data(volume),
+                            key,
                             base.map(Snapshot::root).orElse(null));
                 }
                 Map<String, Snapshot.Contents> contents = request.maxPause().isZero()
                         ? capture.runWithoutPause()
                         : capture.run(hooks, request.maxPause());
-                if (!request.volumes().stream().map(volumes::data).allMatch(Files::isDirectory)) {
+                if (!request.volumes().keySet().stream().map(volumes::data).allMatch(Files::isDirectory)) {
                     throw new IOException("the volume was erased during its snapshot");
                 }
                 contents.values().forEach(one -> local.pin(one.root()));
-                forgetEarlierCaptures(request.volumes());
+                forgetEarlierCaptures(request.volumes().keySet());
                 return contents;
             }
         });
     }
 
-    private synchronized void forgetEarlierCaptures(List<String> captured) {
+    private synchronized void forgetEarlierCaptures(Set<String> captured) {
         tasks.values().removeIf(task -> task.hasCapturedAnyOf(captured));
     }
 
@@ -339,57 +336,5 @@ public final class NodeTasks implements ProtocolHandler {
                 ? List.of()
                 : Stream.concat(kubernetes.execCommand(hook.containerId()).stream(), Stream.of("sh", "-c", command))
                         .toList();
-    }
-
-    private Map<String, Snapshot.Contents> runRestore(Restore request) throws IOException {
-        Snapshot snapshot = catalog.get(request.snapshot());
-        Snapshot.Source volume = request.volume();
-        return local.use(store -> {
-            while (true) {
-                replicator.copy(snapshot);
-                long lost = store.lost();
-                try {
-                    if (volume == null) {
-                        requireSpaceForMove(store, snapshot.name());
-                    } else if (!Files.exists(volumes.data(volume.volume()))) {
-                        extract(store, snapshot, volume);
-                    }
-                    return Map.of();
-                } catch (IOException e) {
-                    if (store.lost() == lost) {
-                        throw e;
-                    }
-                    store.verify(); // finds all corrupt chunks, so that the next attempt repairs them at once
-                }
-            }
-        });
-    }
-
-    /** A move writes its volumes only after its pods have stopped, and they may have grown since it was planned. */
-    private void requireSpaceForMove(ChunkStore store, String name) throws IOException {
-        long missing = -localSpace().volumes();
-        for (Snapshot precopy : catalog.index().precopies()) {
-            if (precopy.name().equals(name)
-                    && replicator.isComplete(precopy)
-                    && !precopy.source().host().equals(group.view().self())) {
-                missing += Extractor.neededSpace(store, precopy.root());
-            }
-        }
-        if (missing > 0) {
-            throw new IOException("the volumes need " + CommandOutput.size(missing) + " more disk space");
-        }
-    }
-
-    private void extract(ChunkStore store, Snapshot snapshot, Snapshot.Source volume) throws IOException {
-        Path staging = Files.createDirectories(
-                volumes.staging().resolve(UUID.randomUUID().toString()),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        try {
-            LocalVolumes.Description description = new LocalVolumes.Description(
-                    volume.claim(), StoredVolume.Stage.NEW, LocalVolumes.Position.of(group.view()));
-            volumes.importFiles(volume.volume(), description, Extractor.extract(store, snapshot.root(), staging));
-        } finally {
-            FileTree.delete(staging);
-        }
     }
 }

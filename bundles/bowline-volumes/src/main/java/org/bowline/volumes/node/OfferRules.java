@@ -7,6 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
+import org.bowline.volumes.keys.KeyId;
+import org.bowline.volumes.keys.MasterKey;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotIndex;
@@ -25,7 +27,7 @@ public final class OfferRules {
     /**
      * Checks an offer.
      *
-     * @param rootChunk proves that the host can already read the snapshot, which being its holder would allow
+     * @param rootChunk proves that the host can already fetch the snapshot, which being its holder would allow
      */
     static boolean isValid(Snapshot offered, byte[] rootChunk) {
         Source source = offered.source();
@@ -34,7 +36,20 @@ public final class OfferRules {
                 && CLAIM.matcher(source.claim()).matches()
                 && offered.contents().bytes() >= 0
                 && !offered.time().isBefore(Instant.EPOCH);
-        return wellFormed && Sha256.hex(rootChunk).equals(offered.root().hex());
+        return wellFormed
+                && hasOwnKey(offered)
+                && Sha256.hex(rootChunk).equals(offered.root().hex());
+    }
+
+    /**
+     * A restore sends the key to the host, so an offer must not name the key of another application. The claim can
+     * differ if the volume was restored into a new claim.
+     */
+    private static boolean hasOwnKey(Snapshot offered) {
+        KeyId key = offered.key();
+        return key.master().length() == MasterKey.ID_LENGTH
+                && CLAIM.matcher(key.claim()).matches()
+                && key.claim().startsWith(offered.source().namespace() + "/");
     }
 
     public static boolean hasReachedLimit(HostId host, SnapshotIndex index) {
@@ -44,8 +59,9 @@ public final class OfferRules {
     /** Returns the catalog's entry for the same snapshot, whether or not it was recovered. */
     static Optional<Snapshot> findListed(Snapshot offered, SnapshotIndex index) {
         return index.ofClaim(offered.source().claim()).stream()
-                .filter(listed ->
-                        listed.root().equals(offered.root()) && listed.source().equals(offered.source()))
+                .filter(listed -> listed.root().equals(offered.root())
+                        && listed.key().equals(offered.key())
+                        && listed.source().equals(offered.source()))
                 .filter(listed -> isNameOf(offered, listed.name()))
                 .findFirst();
     }

@@ -244,7 +244,7 @@ public final class Replicator implements ProtocolHandler {
         backoff.recordFailure();
         boolean expected = cause instanceof MissingChunksException
                 && snapshot.isRecovered()
-                && !catalog.copies().isAvailable(snapshot);
+                && catalog.copies().of(snapshot).isEmpty();
         failures.put(assigned(snapshot), new Failure(backoff, reason, expected));
         reporting.wake();
         if (last == null && !closed) {
@@ -342,8 +342,8 @@ public final class Replicator implements ProtocolHandler {
 
     /**
      * Serves a node, which first sends its serial number. Every host knows all roots, but the other hashes can only be
-     * learned from a root's chunk. So a node can read only the snapshots that are assigned to it. A voter can read all
-     * of them, because it could assign any to itself.
+     * learned from a root's chunk. So a node can fetch only the snapshots that are assigned to it. A voter can fetch
+     * all of them, because it could assign any to itself.
      */
     @Override
     public void handle(Channel channel) throws IOException {

@@ -18,6 +18,7 @@ import org.bowline.api.transport.Channel;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.bowline.volumes.tree.SnapshotFile;
 import org.bowline.volumes.tree.TreeFiles;
 import org.osgi.service.component.annotations.Activate;
@@ -73,7 +74,7 @@ public final class SnapshotFiles {
         Snapshot snapshot = find(location);
         try (HolderChunks chunks = open(snapshot)) {
             record(actor, "volume.files", snapshot, location);
-            List<SnapshotFile> files = new TreeFiles(chunks, snapshot.root()).list(location.path(), after, PAGE + 1);
+            List<SnapshotFile> files = files(chunks, snapshot).list(location.path(), after, PAGE + 1);
             return new Listing(files.stream().limit(PAGE).toList(), files.size() > PAGE);
         }
     }
@@ -83,8 +84,12 @@ public final class SnapshotFiles {
         Snapshot snapshot = find(location);
         try (HolderChunks chunks = open(snapshot)) {
             record(actor, "volume.extract", snapshot, location);
-            new TreeFiles(chunks, snapshot.root()).copy(location.path(), out);
+            files(chunks, snapshot).copy(location.path(), out);
         }
+    }
+
+    private TreeFiles files(HolderChunks chunks, Snapshot snapshot) throws IOException {
+        return new TreeFiles(chunks, new ChunkCodec(local.keys().keyOf(snapshot)), snapshot.root());
     }
 
     /** Comes before the read, so that a client cannot hide a download by aborting it. */
@@ -121,10 +126,10 @@ public final class SnapshotFiles {
     private HolderChunks open(Snapshot snapshot) throws IOException {
         GroupView view = group.view();
         boolean holder = snapshot.holders().containsKey(view.self());
-        if (!holder && !view.voters().contains(view.self())) {
+        boolean readable = holder && local.keys().ids().contains(snapshot.key().master());
+        if (!readable && !view.voters().contains(view.self())) {
             throw new RefusedException(
-                    Refusal.FORBIDDEN,
-                    "This host does not store the snapshot. Read it on a leader, or on a host that stores it");
+                    Refusal.FORBIDDEN, "This host does not have the snapshot or its key. Read it on a leader");
         }
         Copies copies = catalog.copies();
         List<HostId> others = snapshot.holders().keySet().stream()

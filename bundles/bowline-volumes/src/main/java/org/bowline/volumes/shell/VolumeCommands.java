@@ -94,8 +94,9 @@ public final class VolumeCommands {
             print(out, volumes, table, volumes.items(), "There are no volumes.");
             if (isHumanReadable()) {
                 for (VolumeStatus volume : volumes.items()) {
-                    if (volume.state() == VolumeStatus.State.UNPROTECTED
-                            && !volume.note().isEmpty()) {
+                    boolean inUse = volume.state() != VolumeStatus.State.UNUSED
+                            && volume.state() != VolumeStatus.State.REPLACED;
+                    if (inUse && !volume.note().isEmpty()) {
                         out.progress("%s: %s.", volume.claim(), volume.note());
                     }
                     volume.problem()
@@ -127,6 +128,7 @@ public final class VolumeCommands {
                     .column("copies", SnapshotRow::copies)
                     .column("application", SnapshotRow::application)
                     .column("volume", SnapshotRow::volume)
+                    .wide("key", SnapshotRow::keyHolders)
                     .wide("pause", one -> one.pauseMillis() + " ms");
             print(
                     out,

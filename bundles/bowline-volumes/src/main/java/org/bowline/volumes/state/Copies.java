@@ -6,14 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.identity.HostId;
 
 /**
  * Which hosts have which snapshots at one moment.
  *
  * @param reports the reports of the reachable hosts
+ * @param keys the ids of the master keys that each linked host has
  */
-public record Copies(Map<HostId, HolderReport> reports) {
+public record Copies(Map<HostId, HolderReport> reports, Map<HostId, Set<String>> keys) {
     /** Returns the reachable hosts that have the whole snapshot on disk, sorted by id. */
     public List<HostId> of(Snapshot snapshot) {
         return snapshot.holders().entrySet().stream()
@@ -35,9 +37,31 @@ public record Copies(Map<HostId, HolderReport> reports) {
                 .toList();
     }
 
-    /** Returns whether a reachable host has the whole snapshot. */
+    /** Returns whether reachable hosts have the whole snapshot and its key. */
     public boolean isAvailable(Snapshot snapshot) {
-        return !of(snapshot).isEmpty();
+        return !of(snapshot).isEmpty() && hasKey(snapshot);
+    }
+
+    /** Like {@link #isAvailable}, but ignores the copy on the volume's own host. */
+    public boolean isAvailableElsewhere(Snapshot snapshot) {
+        return !elsewhere(snapshot).isEmpty() && hasKey(snapshot);
+    }
+
+    /** Returns whether a reachable host can decrypt the snapshot. */
+    public boolean hasKey(Snapshot snapshot) {
+        return !reachableKeyHolders(snapshot).isEmpty();
+    }
+
+    public List<HostId> reachableKeyHolders(Snapshot snapshot) {
+        return keyHolders(snapshot).stream().filter(this::isReachable).toList();
+    }
+
+    /** Returns the linked hosts that can decrypt the snapshot, including unreachable ones. */
+    public List<HostId> keyHolders(Snapshot snapshot) {
+        return keys.entrySet().stream()
+                .filter(holder -> holder.getValue().contains(snapshot.key().master()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /**

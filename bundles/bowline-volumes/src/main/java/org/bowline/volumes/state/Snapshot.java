@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.api.Origin;
+import org.bowline.volumes.keys.KeyId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,25 +110,27 @@ public record Snapshot(
      */
     public record Contents(
             Digest root,
+            KeyId key,
             Instant time,
             long bytes,
             long pauseMillis,
             @Nullable Origin origin) {
         public Contents {
             Objects.requireNonNull(root, "root");
+            Objects.requireNonNull(key, "key");
             Objects.requireNonNull(time, "time");
         }
 
-        public Contents(Digest root, Instant time, long bytes, long pauseMillis) {
-            this(root, time, bytes, pauseMillis, null);
+        public Contents(Digest root, KeyId key, Instant time, long bytes, long pauseMillis) {
+            this(root, key, time, bytes, pauseMillis, null);
         }
 
         public Contents at(Instant other) {
-            return new Contents(root, other, bytes, pauseMillis, origin);
+            return new Contents(root, key, other, bytes, pauseMillis, origin);
         }
 
         public Contents withOrigin(@Nullable Origin other) {
-            return new Contents(root, time, bytes, pauseMillis, other);
+            return new Contents(root, key, time, bytes, pauseMillis, other);
         }
     }
 
@@ -141,6 +144,10 @@ public record Snapshot(
 
     public Digest root() {
         return contents.root();
+    }
+
+    public KeyId key() {
+        return contents.key();
     }
 
     public Instant time() {

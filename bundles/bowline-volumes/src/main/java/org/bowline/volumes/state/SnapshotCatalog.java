@@ -61,6 +61,7 @@ public final class SnapshotCatalog {
     private final Slice<History> heads;
     private final Slice<String> failures;
     private final VolumeOrigins origins;
+    private final KeyHolders keyHolders;
     private final Slice<Cluster> clusters;
     private volatile Indexed indexed = new Indexed(Map.of(), new SnapshotIndex(List.of()));
 
@@ -72,6 +73,7 @@ public final class SnapshotCatalog {
         heads = group.slice("snapshot-catalog", History.class);
         failures = group.slice("snapshot-failures", String.class);
         origins = new VolumeOrigins(group, this::index);
+        keyHolders = new KeyHolders(group);
         clusters = group.slice(Cluster.SLICE, Cluster.class);
     }
 
@@ -125,6 +127,10 @@ public final class SnapshotCatalog {
         return origins;
     }
 
+    public KeyHolders keyHolders() {
+        return keyHolders;
+    }
+
     private History history() {
         return heads.get(HEAD).map(Entry::value).orElse(History.EMPTY);
     }
@@ -149,7 +155,7 @@ public final class SnapshotCatalog {
                         .flatMap(json -> Json.parse(json, HolderReport.class))
                         .filter(parsed -> groupId.equals(parsed.group()))
                         .ifPresent(parsed -> reports.put(host, parsed)));
-        return new Copies(reports);
+        return new Copies(reports, keyHolders.all());
     }
 
     /** @param report this host's report, or null to withdraw it */

@@ -23,6 +23,11 @@ public final class SnapshotRefusals {
             409,
             "The data is not available",
             "Bring back a host that has it, or restore another snapshot from volume:snapshots.");
+    public static final RefusalType NO_KEY = RefusalType.of(
+            "snapshot-key-unavailable",
+            409,
+            "The snapshot cannot be decrypted",
+            "Bring back or link a host that was a control-plane node when the snapshot was taken, or restore a site backup.");
     public static final RefusalType AGENT_DOWN = RefusalType.of(
             "volume-agent-unavailable",
             503,

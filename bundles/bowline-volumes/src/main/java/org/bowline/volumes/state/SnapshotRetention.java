@@ -29,6 +29,7 @@ public record SnapshotRetention(List<Snapshot> snapshots, Copies copies) {
         for (List<Snapshot> ofVolume : byVolume()) {
             kept.add(ofVolume.get(0));
             kept.addAll(newest(ofVolume, 1, copies::isAvailable));
+            kept.addAll(newest(ofVolume, 1, one -> !copies.of(one).isEmpty())); // its key may return
             kept.addAll(newest(ofVolume, 1, one -> !copies.elsewhere(one).isEmpty()));
             kept.addAll(newest(ofVolume, 1, Snapshot::copied)); // its holder may be unreachable, or checking it again
         }

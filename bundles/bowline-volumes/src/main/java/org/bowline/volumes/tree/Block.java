@@ -14,6 +14,6 @@ public record Block(long index, byte[] hash, byte[] fingerprint) {
     public static final int SIZE = 256 << 10;
 
     public Digest chunk() {
-        return Compression.digest(hash);
+        return ChunkCodec.digest(hash);
     }
 }

@@ -18,7 +18,10 @@ public final class ChunkFiles {
     /** The directory under {@code data} that has these files. */
     public static final String DIRECTORY = "snapshots-backup";
 
-    /** The file that lists the snapshots. */
+    /** The file with the master keys. It comes first. */
+    public static final String KEYS = "keys.json";
+
+    /** The file that lists the snapshots. It precedes their chunks. */
     public static final String INDEX = "snapshots.json";
 
     private static final String REPAIRING = "a snapshot is being repaired; try again";
@@ -63,8 +66,7 @@ public final class ChunkFiles {
                 header = file.readNBytes(Integer.BYTES)) {
             int length =
                     header.length == Integer.BYTES ? ByteBuffer.wrap(header).getInt() : 0;
-            MalformedTreeException.check(
-                    length > 0 && length <= Compression.MAX_CHUNK, "a chunk has an invalid length");
+            MalformedTreeException.check(length > 0 && length <= ChunkCodec.MAX_CHUNK, "a chunk has an invalid length");
             byte[] chunk = new byte[length];
             MalformedTreeException.check(file.readNBytes(chunk, 0, length) == length, "a chunk is truncated");
             sink.add(chunk);

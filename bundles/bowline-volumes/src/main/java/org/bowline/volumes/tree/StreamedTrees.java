@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,8 +26,8 @@ public final class StreamedTrees implements ChunkSource, Closeable {
 
     private final FileChannel spool;
     private final Map<Digest, Extent> kept = new HashMap<>();
-    private final Set<Digest> awaitedPages = new HashSet<>();
-    private final Set<Digest> awaitedBlocks = new HashSet<>();
+    private final Map<Digest, ChunkCodec> awaitedPages = new HashMap<>();
+    private final Map<Digest, ChunkCodec> awaitedBlocks = new HashMap<>();
 
     /** @param directory where to create the temporary file, which is unlinked at once */
     public StreamedTrees(Path directory) throws IOException {
@@ -40,41 +39,47 @@ public final class StreamedTrees implements ChunkSource, Closeable {
     }
 
     /** Checks that a stored tree would pass {@link #verify} in a backup, and could not make other trees fail. */
-    public static void check(ChunkStore store, Digest root, Path directory) throws IOException {
+    public static void check(ChunkStore store, ChunkCodec codec, Digest root, Path directory) throws IOException {
         try (StreamedTrees trees = new StreamedTrees(directory)) {
+            trees.expect(codec, root);
+            ChunkSource source = store::read;
             TreeWalk walk = new TreeWalk(store, chunks -> {
                 for (Digest chunk : chunks) {
-                    trees.add(
-                            store.read(chunk).orElseThrow(() -> new IOException("a chunk of the snapshot is missing")));
+                    trees.add(source.require(chunk));
                 }
             });
             walk.walk(root);
             MalformedTreeException.check(trees.awaitedBlocks.isEmpty(), "it refers to another snapshot");
-            trees.verify(root);
+            trees.verify(codec, root);
         }
+    }
+
+    /** Announces a tree, before its chunks are added. */
+    public void expect(ChunkCodec codec, Digest root) {
+        awaitedPages.put(root, codec);
     }
 
     /** Checks the next chunk. A damaged chunk has another hash, so {@link #verify} finds the real one missing. */
     public void add(byte[] chunk) throws IOException {
         Digest digest = digest(chunk);
-        boolean root = Compression.isRoot(chunk);
-        if (!root && awaitedBlocks.remove(digest)) {
-            Compression.decode(chunk);
+        ChunkCodec ofBlock = awaitedBlocks.remove(digest);
+        if (ofBlock != null) {
+            ofBlock.decodeBlock(chunk);
         }
-        boolean awaited = awaitedPages.remove(digest);
-        if ((root || awaited) && !kept.containsKey(digest)) {
-            TreePage page = TreePage.parse(Compression.decode(chunk), TreePage.ROOT); // verify checks the levels
-            Set<Digest> children = page.level() == 0 ? awaitedBlocks : awaitedPages;
-            page.children().forEach(hash -> children.add(Compression.digest(hash)));
+        ChunkCodec ofPage = awaitedPages.remove(digest);
+        if (ofPage != null && !kept.containsKey(digest)) {
+            TreePage page = TreePage.parse(chunk, TreePage.ROOT); // verify checks the levels
+            Map<Digest, ChunkCodec> children = page.level() == 0 ? awaitedBlocks : awaitedPages;
+            page.children().forEach(hash -> children.put(ChunkCodec.digest(hash), ofPage));
             keep(digest, chunk);
         }
     }
 
     /** Checks that a tree is well formed, and that all of its chunks have been added. */
-    public void verify(Digest root) throws IOException {
-        for (ValidatingReader tree = new ValidatingReader(this, root); tree.hasEntry(); tree.advance()) {
+    public void verify(ChunkCodec codec, Digest root) throws IOException {
+        for (ValidatingReader tree = new ValidatingReader(this, codec, root); tree.hasEntry(); tree.advance()) {
             for (Block block = tree.nextBlock(); block != null; block = tree.nextBlock()) {
-                if (awaitedBlocks.contains(block.chunk())) {
+                if (awaitedBlocks.containsKey(block.chunk())) {
                     throw new IOException(
                             "a chunk of " + FileNames.format(tree.entry().path()) + " is missing or damaged");
                 }

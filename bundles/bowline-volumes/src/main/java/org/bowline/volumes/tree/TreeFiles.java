@@ -15,7 +15,7 @@ import org.bowline.api.content.Digest;
  * Lists and reads the files of an untrusted tree. Paths are written as in {@link FileNames}, and symbolic links are
  * never followed. A path that does not exist is refused with {@code NOT_FOUND}.
  */
-public record TreeFiles(ChunkSource source, Digest root) {
+public record TreeFiles(ChunkSource source, ChunkCodec codec, Digest root) {
     /** Receives entries. */
     public interface Visitor {
         /** Returns whether to continue. */
@@ -71,7 +71,7 @@ public record TreeFiles(ChunkSource source, Digest root) {
         long written = 0;
         for (Block block = tree.nextBlock(); block != null; block = tree.nextBlock()) {
             long offset = block.index() * Block.SIZE;
-            byte[] data = Compression.load(source, block.chunk(), false);
+            byte[] data = codec.loadBlock(source, block.chunk());
             int length = (int) Math.min(data.length, size - offset);
             writeZeros(out, offset - written);
             out.write(data, 0, length);
@@ -97,7 +97,7 @@ public record TreeFiles(ChunkSource source, Digest root) {
 
     private ValidatingReader find(String path) throws IOException {
         String wanted = FileNames.parse(path);
-        ValidatingReader tree = new ValidatingReader(source, root);
+        ValidatingReader tree = new ValidatingReader(source, codec, root);
         while (tree.hasEntry() && tree.entry().path().compareTo(wanted) < 0) {
             tree.advance();
         }

@@ -6,14 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node of a snapshot's Merkle tree. Its chunk contains the level (1 byte), the number of children (2), their SHA-256
- * hashes (32 each), and the records. Numbers are big-endian.
+ * A node of a snapshot's Merkle tree. Its chunk's header has the kind (1 byte), the level (1), the number of children
+ * (2) and their SHA-256 hashes (32 each). The encrypted records follow. Numbers are big-endian.
  *
  * <p>Only leaves, at level 0, have records: each {@link FileEntry} in the order of the paths, followed by its
- * {@link Block}s. The children of a leaf are the chunks of those blocks, so a tree can be copied without parsing
- * records.
+ * {@link Block}s. The children of a leaf are the chunks of those blocks, so a tree can be copied without its key.
  */
-record TreePage(int level, List<byte[]> children, ByteBuffer records) {
+record TreePage(int level, List<byte[]> children) {
     /** The first byte of an entry. That of a block is the length of its fingerprint. */
     static final byte ENTRY = -1;
 
@@ -25,11 +24,15 @@ record TreePage(int level, List<byte[]> children, ByteBuffer records) {
 
     private static final int MAX_LEVEL = 24;
     private static final int HASH = 32; // bytes
+    private static final int FIXED_FIELDS = 4; // bytes
 
     /** @param expectedLevel one less than the parent's level, or {@link #ROOT} */
     static TreePage parse(byte[] data, int expectedLevel) throws MalformedTreeException {
         try {
             ByteBuffer in = ByteBuffer.wrap(data);
+            byte kind = in.get();
+            MalformedTreeException.check(
+                    kind == ChunkCodec.PAGE || kind == ChunkCodec.ROOT, "it has a block in place of a page");
             int level = in.get() & 0xff;
             int count = in.getChar();
             MalformedTreeException.check(
@@ -40,16 +43,20 @@ record TreePage(int level, List<byte[]> children, ByteBuffer records) {
                 children.add(new byte[HASH]);
                 in.get(children.get(i));
             }
-            return new TreePage(level, children, in);
+            return new TreePage(level, children);
         } catch (BufferUnderflowException e) {
             throw new MalformedTreeException("a page is truncated");
         }
     }
 
-    byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(3 + HASH * children.size() + records.remaining());
-        out.put((byte) level).putChar((char) children.size());
+    int headerLength() {
+        return FIXED_FIELDS + HASH * children.size();
+    }
+
+    byte[] header(byte kind) {
+        ByteBuffer out = ByteBuffer.allocate(headerLength());
+        out.put(kind).put((byte) level).putChar((char) children.size());
         children.forEach(out::put);
-        return out.put(records).array();
+        return out.array();
     }
 }

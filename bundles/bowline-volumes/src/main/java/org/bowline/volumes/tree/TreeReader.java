@@ -17,6 +17,7 @@ public final class TreeReader {
     private record Position(int level, Iterator<byte[]> children) {}
 
     private final ChunkSource source;
+    private final ChunkCodec codec;
     private final Deque<Position> path = new ArrayDeque<>();
     private ByteBuffer records = ByteBuffer.allocate(0);
     private Iterator<byte[]> chunks = Collections.emptyIterator();
@@ -24,12 +25,13 @@ public final class TreeReader {
     private int references;
 
     /** Starts at the first entry. */
-    public TreeReader(ChunkStore store, Digest root) throws IOException {
-        this(store::read, root);
+    public TreeReader(ChunkStore store, ChunkCodec codec, Digest root) throws IOException {
+        this(store::read, codec, root);
     }
 
-    TreeReader(ChunkSource source, Digest root) throws IOException {
+    TreeReader(ChunkSource source, ChunkCodec codec, Digest root) throws IOException {
         this.source = source;
+        this.codec = codec;
         load(root, TreePage.ROOT);
         advance();
     }
@@ -87,7 +89,7 @@ public final class TreeReader {
         while (!records.hasRemaining() && !path.isEmpty()) {
             Position parent = path.getFirst();
             if (parent.children().hasNext()) {
-                load(Compression.digest(parent.children().next()), parent.level() - 1);
+                load(ChunkCodec.digest(parent.children().next()), parent.level() - 1);
             } else {
                 path.pop();
             }
@@ -95,12 +97,16 @@ public final class TreeReader {
         return records.hasRemaining();
     }
 
-    private void load(Digest chunk, int level) throws IOException {
-        TreePage page = TreePage.parse(Compression.load(source, chunk, level == TreePage.ROOT), level);
+    private void load(Digest digest, int level) throws IOException {
+        byte[] chunk = source.require(digest);
+        MalformedTreeException.check(
+                ChunkCodec.isRoot(chunk) == (level == TreePage.ROOT), "it refers to another snapshot");
+        TreePage page = TreePage.parse(chunk, level);
+        byte[] data = codec.decode(chunk, page.headerLength()); // also authenticates a page without records
         references += page.children().size();
         MalformedTreeException.check(references <= TreePage.MAX_REFERENCES, "it has too many chunks");
         if (page.level() == 0) {
-            records = page.records();
+            records = ByteBuffer.wrap(data);
             chunks = page.children().iterator();
         } else {
             path.push(new Position(page.level(), page.children().iterator()));

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 
-/** Visits the chunks of untrusted trees, and skips most subtrees that it has already visited. Not thread-safe. */
+/**
+ * Visits the chunks of untrusted trees without their keys, and skips most subtrees that it has already visited. Not
+ * thread-safe.
+ */
 public final class TreeWalk {
     private static final int MAX_REMEMBERED = 40_000; // pages; about 7 MB
     private static final int BATCH = 512; // chunks
@@ -61,11 +64,10 @@ public final class TreeWalk {
         if (stored.isEmpty()) {
             return false;
         }
-        TreePage page = TreePage.parse(Compression.decode(stored.get()), level);
+        TreePage page = TreePage.parse(stored.get(), level);
         references += page.children().size();
         MalformedTreeException.check(references <= TreePage.MAX_REFERENCES, "it has too many chunks");
-        List<Digest> children =
-                page.children().stream().map(Compression::digest).toList();
+        List<Digest> children = page.children().stream().map(ChunkCodec::digest).toList();
         boolean complete = true;
         if (page.level() == 0) {
             blocks.addAll(children);

@@ -16,12 +16,14 @@ public final class TreeWriter {
     private static final int MAX_RECORDS = 64 << 10; // bytes; the last entry of a page may exceed it
 
     private final ChunkStore store;
+    private final ChunkCodec codec;
     private final ByteBuffer records = ByteBuffer.allocate(Block.SIZE);
     private final List<List<byte[]>> children = new ArrayList<>(List.of(new ArrayList<>())); // by level
     private int references;
 
-    public TreeWriter(ChunkStore store) {
+    public TreeWriter(ChunkStore store, ChunkCodec codec) {
         this.store = store;
+        this.codec = codec;
     }
 
     /** Adds an entry, whose path must sort after the previous one. */
@@ -47,8 +49,7 @@ public final class TreeWriter {
     }
 
     private void endPage(int level) throws IOException {
-        byte[] page = takePage(level);
-        byte[] hash = Compression.store(store, page, page.length);
+        byte[] hash = storePage(level, ChunkCodec.PAGE);
         if (children.size() == level + 1) {
             children.add(new ArrayList<>());
         }
@@ -59,14 +60,15 @@ public final class TreeWriter {
         }
     }
 
-    private byte[] takePage(int level) throws IOException {
+    private byte[] storePage(int level, byte kind) throws IOException {
         references += children.get(level).size();
         if (references > TreePage.MAX_REFERENCES) {
             throw new IOException("the volume has more than " + TreePage.MAX_REFERENCES + " blocks");
         }
-        byte[] page = new TreePage(level, children.set(level, new ArrayList<>()), records.flip()).encode();
+        TreePage page = new TreePage(level, children.set(level, new ArrayList<>()));
+        byte[] hash = codec.store(store, page.header(kind), records.array(), records.position());
         records.clear();
-        return page;
+        return hash;
     }
 
     /** Returns the root. The store is not flushed. */
@@ -74,6 +76,6 @@ public final class TreeWriter {
         for (int level = 0; level < children.size() - 1; level++) {
             endPage(level);
         }
-        return Compression.storeRoot(store, takePage(children.size() - 1));
+        return ChunkCodec.digest(storePage(children.size() - 1, ChunkCodec.ROOT));
     }
 }

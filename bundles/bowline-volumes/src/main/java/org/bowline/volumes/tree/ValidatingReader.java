@@ -20,8 +20,8 @@ public final class ValidatingReader {
     private long lastBlock = -1;
 
     /** Starts at the root directory. */
-    public ValidatingReader(ChunkSource source, Digest root) throws IOException {
-        tree = new TreeReader(source, root);
+    public ValidatingReader(ChunkSource source, ChunkCodec codec, Digest root) throws IOException {
+        tree = new TreeReader(source, codec, root);
         MalformedTreeException.check(
                 tree.compareTo("") == 0 && entry().status().type() == FileStatus.DIRECTORY,
                 "its root is not a directory");

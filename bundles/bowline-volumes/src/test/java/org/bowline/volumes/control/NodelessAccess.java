@@ -2,6 +2,7 @@ package org.bowline.volumes.control;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.base.hash.Sha256;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.api.NetworkOffer;
@@ -75,8 +77,9 @@ record NodelessAccess(NodelessSite site, NodelessHost self, BooleanSupplier aliv
     }
 
     @Override
-    public List<byte[]> deriveSecrets(String purpose) {
-        return List.of(new byte[32]);
+    public List<byte[]> deriveSecrets(String purpose) throws RefusedException {
+        requireNode();
+        return List.of(Sha256.digest().digest((clusterId() + purpose).getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -39,6 +39,7 @@ import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.VolumeMonitor;
 import org.bowline.volumes.node.InventoryCollector;
+import org.bowline.volumes.node.KeyHandover;
 import org.bowline.volumes.node.LocalStore;
 import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.node.SnapshotOffers;
@@ -51,6 +52,7 @@ final class NodelessHost {
      */
     private static final List<Class<?>> COMPONENTS = List.of(
             SnapshotOffers.class,
+            KeyHandover.class,
             InventoryCollector.class,
             SnapshotController.class,
             ClaimController.class,

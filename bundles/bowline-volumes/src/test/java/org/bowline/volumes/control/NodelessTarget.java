@@ -1,5 +1,6 @@
 package org.bowline.volumes.control;
 
+import static org.awaitility.Awaitility.await;
 import static org.bowline.volumes.control.NodelessDatabase.CLAIM;
 import static org.bowline.volumes.control.NodelessDatabase.NAMESPACE;
 
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -34,6 +36,7 @@ import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.VolumeMonitor;
 import org.bowline.volumes.VolumeStatus;
 import org.bowline.volumes.files.Extractor;
+import org.bowline.volumes.keys.VolumeKey;
 import org.bowline.volumes.node.LocalStore;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Job;
@@ -41,6 +44,7 @@ import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotCatalog;
+import org.bowline.volumes.tree.ChunkCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -339,7 +343,11 @@ final class NodelessTarget implements SafetyTarget {
         for (NodelessHost host : site.hosts) {
             for (Snapshot snapshot : catalog.index().find(one -> copies.of(one).contains(host.id))) {
                 Path target = Files.createTempDirectory(host.machine.data(), "copy");
-                host.get(LocalStore.class).use(store -> Extractor.extract(store, snapshot.root(), target));
+                VolumeKey key = await("the key on " + host)
+                        .ignoreException(RefusedException.class)
+                        .until(() -> host.get(LocalStore.class).keys().keyOf(snapshot), Objects::nonNull);
+                host.get(LocalStore.class)
+                        .use(store -> Extractor.extract(store, new ChunkCodec(key), snapshot.root(), target));
                 FileTree.delete(target);
             }
         }

@@ -18,6 +18,7 @@ import java.util.function.BiPredicate;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.control.VolumeIndex.Use;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.junit.jupiter.api.Test;
@@ -197,5 +198,15 @@ class ScheduleTest {
         cluster.addVolume("shop/data", B, Use.REPLACED);
 
         assertThat(schedule().snapshots()).hasSize(2).allMatch(Schedule.Upcoming::isDue);
+    }
+
+    @Test
+    void aLastSnapshotIsTakenAgainIfNoLinkedHostHasItsKey() {
+        Snapshot.Source unused = cluster.addVolume("wiki/data", A, VolumeIndex.Use.UNUSED);
+        cluster.add(unused, Snapshot.Trigger.RELEASED, 1, A);
+        assertThat(cluster.view().needsLastSnapshot(cluster.volumes.get(1))).isFalse();
+
+        cluster.keyHolders.clear();
+        assertThat(cluster.view().needsLastSnapshot(cluster.volumes.get(1))).isTrue();
     }
 }

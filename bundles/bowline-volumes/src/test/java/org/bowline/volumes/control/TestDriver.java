@@ -3,6 +3,7 @@ package org.bowline.volumes.control;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +19,14 @@ import org.bowline.driver.kubernetes.api.NetworkOffer;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.TestSite;
+import org.bowline.volumes.keys.MasterKey;
+import org.bowline.volumes.tree.TestTree;
 
 /** Simulates the Kubernetes driver of all hosts, with a real API server. */
 final class TestDriver {
     final Set<HostId> lost = ConcurrentHashMap.newKeySet();
 
+    final List<MasterKey> secrets = new CopyOnWriteArrayList<>(List.of(TestTree.MASTER));
     final AtomicInteger apiUses = new AtomicInteger();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -106,7 +110,9 @@ final class TestDriver {
 
         @Override
         public List<byte[]> deriveSecrets(String purpose) {
-            return List.of(new byte[32]);
+            return secrets.stream()
+                    .map(key -> HexFormat.of().parseHex(key.secret()))
+                    .toList();
         }
 
         @Override

@@ -14,10 +14,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.bowline.volumes.TestCluster;
+import org.bowline.volumes.keys.KeyId;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.tree.TestTree;
 import org.junit.jupiter.api.Test;
 
 /** What hosts return and what users write into Kubernetes objects. */
@@ -30,12 +32,15 @@ class UntrustedInputTest {
         Source other = cluster.addVolume("wiki/data", B, VolumeIndex.Use.BOUND);
         ClusterVolumes view = cluster.view();
 
-        assertThat(Snapshotter.validate(view, cluster.data, contents, NOW)).isEqualTo(contents.at(NOW));
-        assertRefused(SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, other, contents, NOW));
-        assertRefused(SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, cluster.data, null, NOW));
+        assertThat(Snapshotter.validate(view, cluster.data, TestTree.KEY.id(), contents, NOW))
+                .isEqualTo(contents.at(NOW));
+        assertRefused(
+                SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, other, TestTree.KEY.id(), contents, NOW));
+        assertRefused(
+                SnapshotRefusals.FAILED, () -> Snapshotter.validate(view, cluster.data, TestTree.KEY.id(), null, NOW));
         assertRefused(
                 SnapshotRefusals.FAILED,
-                () -> Snapshotter.validate(view, cluster.data, contents.at(Instant.EPOCH), NOW));
+                () -> Snapshotter.validate(view, cluster.data, TestTree.KEY.id(), contents.at(Instant.EPOCH), NOW));
     }
 
     @Test
@@ -75,7 +80,7 @@ class UntrustedInputTest {
         cluster.snapshots.add(
                 new Snapshot(2, "forged", Snapshot.Trigger.RECOVERED, other, honest.contents(), Map.of(B, 2L), false));
 
-        assertThat(Snapshotter.validate(cluster.view(), cluster.data, honest.contents(), NOW))
+        assertThat(Snapshotter.validate(cluster.view(), cluster.data, TestTree.KEY.id(), honest.contents(), NOW))
                 .isEqualTo(honest.contents());
     }
 
@@ -83,7 +88,7 @@ class UntrustedInputTest {
     void aSnapshotThatArrivesLateKeepsItsTime() throws Exception {
         Snapshot.Contents contents = cluster.add(SCHEDULED, 90, A).contents();
 
-        assertThat(Snapshotter.validate(cluster.view(), cluster.data, contents, NOW))
+        assertThat(Snapshotter.validate(cluster.view(), cluster.data, TestTree.KEY.id(), contents, NOW))
                 .isEqualTo(contents);
     }
 
@@ -108,5 +113,15 @@ class UntrustedInputTest {
                 .endMetadata();
 
         assertThat(Pods.hook(pod.build())).contains(new NodeTasks.ContainerHook("b".repeat(64), "", "resume"));
+    }
+
+    @Test
+    void aHostCannotNameAnotherKeyThanItWasGiven() {
+        Snapshot.Contents contents = cluster.add(SCHEDULED, 5, A).contents();
+        KeyId given = TestTree.MASTER.derive("shop/data", B).id();
+
+        assertRefused(
+                SnapshotRefusals.FAILED,
+                () -> Snapshotter.validate(cluster.view(), cluster.data, given, contents, NOW));
     }
 }

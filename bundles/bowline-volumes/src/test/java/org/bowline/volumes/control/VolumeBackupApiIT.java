@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -22,12 +23,14 @@ import org.bowline.base.json.Json;
 import org.bowline.testkit.InterruptedSteps;
 import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.api.Volumes.Watcher;
+import org.bowline.volumes.keys.MasterKey;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotRefusals;
 import org.bowline.volumes.tree.TestTree;
+import org.bowline.volumes.tree.TreeWalk;
 import org.junit.jupiter.api.Test;
 
 class VolumeBackupApiIT extends VolumeScenario {
@@ -226,7 +229,7 @@ class VolumeBackupApiIT extends VolumeScenario {
         c.agent.store.use(store -> {
             TestTree tree = new TestTree(store);
             tree.file("/..", "escape");
-            Snapshot.Contents malformed = new Snapshot.Contents(tree.finish(), Instant.now(), 0, 0);
+            Snapshot.Contents malformed = new Snapshot.Contents(tree.finish(), TestTree.KEY.id(), Instant.now(), 0, 0);
             a.catalog.edit(edit -> edit.add("malformed", Trigger.SCHEDULED, original, malformed, List.of(c.id)));
             return malformed;
         });
@@ -249,6 +252,7 @@ class VolumeBackupApiIT extends VolumeScenario {
         Snapshot like = snapshot("like");
         Path index = Files.createDirectories(a.agent.store.restoreDirectory()).resolve("snapshots.json");
         Files.write(index, Json.bytes(Collections.nCopies(250, like)));
+        Files.write(index.resolveSibling("keys.json"), Json.bytes(List.of(TestTree.MASTER)));
         Path damaged = Files.writeString(index.resolveSibling("0.chunks"), "x");
         Files.writeString(
                 a.agent.host.data().resolve(BackupPart.SITE_LOST),
@@ -271,8 +275,8 @@ class VolumeBackupApiIT extends VolumeScenario {
         Source sibling = createVolume("sibling");
         createPod("wiki", "corrupt", "sibling");
         Snapshot.Contents intact = snapshot("first").contents();
-        Snapshot.Contents missing =
-                new Snapshot.Contents(new Digest(Digest.PREFIX + "0".repeat(64)), Instant.now(), 1, 0);
+        Snapshot.Contents missing = new Snapshot.Contents(
+                new Digest(Digest.PREFIX + "0".repeat(64)), TestTree.KEY.id(), Instant.now(), 1, 0);
         a.snapshotter.record(Map.of(original, intact, sibling, intact, corrupt, missing), "backup", Trigger.BACKUP);
 
         a.startController();
@@ -324,5 +328,47 @@ class VolumeBackupApiIT extends VolumeScenario {
 
         part.prepareBackup();
         write(part, directory);
+    }
+
+    @Test
+    void aSnapshotAfterARotationSharesNoChunkWithAnOlderOneAndBothCanBeRestored() throws Exception {
+        Files.write(rows(original).resolveSibling("unchanged"), new byte[1 << 20]);
+        Snapshot before = snapshot("before");
+        Files.writeString(rows(original), "second");
+        MasterKey next = MasterKey.random();
+        AtomicInteger checks = new AtomicInteger();
+
+        a.snapshotter.take(List.of(original), "after", Trigger.MANUAL, () -> {
+            if (checks.incrementAndGet() == 1) { // the old key has already been chosen
+                driver.secrets.add(0, next);
+            }
+        });
+
+        Snapshot after = a.catalog.index().named(original, "after").orElseThrow();
+        assertThat(after.key().master()).isEqualTo(next.id());
+        assertThat(chunks(after)).isNotEmpty().doesNotContainAnyElementsOf(chunks(before));
+        await().until(() -> a.catalog.copies().isAvailable(after)
+                && c.agent.store.keys().all().contains(next));
+        for (String name : List.of("before", "after")) {
+            startRestore(name, "c");
+            assertThat(finish()).isEmpty();
+            assertThat(rows(current())).hasContent(name.equals("before") ? "first" : "second");
+        }
+    }
+
+    private List<Digest> chunks(Snapshot snapshot) throws IOException {
+        List<Digest> chunks = new ArrayList<>();
+        b.agent.store.use(store -> new TreeWalk(store, chunks::addAll).walk(snapshot.root()));
+        return chunks;
+    }
+
+    @Test
+    void aBackupWithoutTheKeyOfASnapshotIsNotRestored() throws IOException {
+        Files.write(directory.resolve("snapshots.json"), Json.bytes(List.of(snapshot("first"))));
+        Files.write(directory.resolve("keys.json"), Json.bytes(List.of(MasterKey.random())));
+
+        assertThatIOException()
+                .isThrownBy(() -> backupPart().prepareRestore(directory, a.id))
+                .withMessageContaining(original.claim());
     }
 }

@@ -366,4 +366,14 @@ class VolumePlannerTest {
 
         assertThat(restore("shop", "", "").plan().fingerprint()).isEqualTo(shown);
     }
+
+    @Test
+    void aSnapshotWithoutAReachableKeyIsNotRestored() {
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.keyHolders.retainAll(List.of(A));
+        cluster.lost.add(A);
+
+        assertRefused(SnapshotRefusals.NO_KEY, () -> restore("shop", "", ""));
+        assertRefused(SnapshotRefusals.NO_KEY, () -> restore("shop", "1m", ""));
+    }
 }

@@ -33,6 +33,7 @@ import org.bowline.volumes.TestSite;
 import org.bowline.volumes.VolumeMonitor;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.node.InventoryCollector;
+import org.bowline.volumes.node.KeyHandover;
 import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.node.VolumeHosts;
@@ -106,6 +107,9 @@ abstract class VolumeScenario {
                     new NodeTasks(agent.group, agent.peers, kubernetes, catalog, agent.store, agent.replicator, local);
             resources.push(tasks::close);
             agent.peers.host(tasks);
+            KeyHandover handover = new KeyHandover(agent.group, agent.peers, kubernetes, catalog, agent.store);
+            resources.push(handover::close);
+            agent.peers.host(handover);
             jobs = new Jobs(agent.group, agent.presence, kubernetes, audit);
             hosts = new VolumeHosts(
                     agent.group, agent.presence, agent.peers, local, records, jobs, catalog, agent.store);
@@ -115,7 +119,7 @@ abstract class VolumeScenario {
             eraser = new VolumeEraser(kubernetes, agent.group, records, inventories, jobs, hosts, catalog, audit);
             reader = new ClusterReader(kubernetes, agent.group, site.settings, catalog, records, inventories);
             binder = new ClaimBinder(kubernetes, records, hosts, jobs, reader, catalog);
-            snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks);
+            snapshotter = new Snapshotter(kubernetes, reader, catalog, tasks, agent.store);
             replacements = new Replacements(kubernetes, reader, jobs, tasks);
             steps = new JobSteps(kubernetes, reader, catalog, snapshotter, tasks, hosts, binder, jobs);
             service = new ApplicationVolumes(

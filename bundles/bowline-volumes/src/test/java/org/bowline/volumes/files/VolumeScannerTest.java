@@ -16,6 +16,7 @@ import org.bowline.volumes.tree.Block;
 import org.bowline.volumes.tree.FileEntry;
 import org.bowline.volumes.tree.FileStatus;
 import org.bowline.volumes.tree.MalformedTreeException;
+import org.bowline.volumes.tree.TestTree;
 import org.bowline.volumes.tree.TreeWriter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -55,7 +56,7 @@ class VolumeScannerTest {
     }
 
     private Digest snapshot(@Nullable Digest base, String afterFirstPass) throws Exception {
-        try (VolumeScanner scanner = new VolumeScanner(store, volume, base)) {
+        try (VolumeScanner scanner = new VolumeScanner(store, TestTree.CODEC, volume, base)) {
             scanner.copy();
             run(volume, afterFirstPass);
             scanner.scan(() -> {});
@@ -64,7 +65,7 @@ class VolumeScannerTest {
     }
 
     private Path extract(Digest root) throws IOException {
-        return Extractor.extract(store, root, Files.createTempDirectory(temporary, "restored"));
+        return Extractor.extract(store, TestTree.CODEC, root, Files.createTempDirectory(temporary, "restored"));
     }
 
     @Test
@@ -111,7 +112,7 @@ class VolumeScannerTest {
     @Test
     void storesTheChangesOfALargeFileOnlyAfterThePause() throws Exception {
         run(volume, "head -c 8000000 /dev/urandom >table");
-        try (VolumeScanner scanner = new VolumeScanner(store, volume, null)) {
+        try (VolumeScanner scanner = new VolumeScanner(store, TestTree.CODEC, volume, null)) {
             scanner.copy();
             run(volume, "echo early | dd of=table bs=1 seek=3000000 conv=notrunc");
             scanner.rehearse();
@@ -147,7 +148,7 @@ class VolumeScannerTest {
     @Test
     void refusesTreesThatLeadOutOfTheVolume() throws Exception {
         for (String path : List.of("|link|escaped", "|link/escaped", "|z|..|escaped")) {
-            TreeWriter tree = new TreeWriter(store);
+            TreeWriter tree = new TreeWriter(store, TestTree.CODEC);
             tree.add(entry("", FileStatus.DIRECTORY));
             tree.add(entry("|link", FileStatus.SYMLINK));
             tree.add(entry(path, FileStatus.REGULAR));

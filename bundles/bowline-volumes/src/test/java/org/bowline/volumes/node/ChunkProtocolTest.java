@@ -15,6 +15,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
 import org.bowline.content.store.PrivateChunkStores;
 import org.bowline.testkit.ScriptedChannel;
+import org.bowline.volumes.tree.TestTree;
 import org.bowline.volumes.tree.TreeWalk;
 import org.bowline.volumes.tree.TreeWriter;
 import org.junit.jupiter.api.AutoClose;
@@ -35,7 +36,7 @@ class ChunkProtocolTest {
     void open(@TempDir Path directory) throws IOException {
         source = new PrivateChunkStores().open(directory.resolve("source"), () -> Long.MAX_VALUE);
         target = new PrivateChunkStores().open(directory.resolve("target"), () -> Long.MAX_VALUE);
-        root = new TreeWriter(source).finish();
+        root = new TreeWriter(source, TestTree.CODEC).finish();
     }
 
     private byte[] serve(Set<Digest> allowed) {

@@ -48,10 +48,10 @@ class LocalStoreTest {
         Path chunks = host.host.data().resolve("snapshots");
         verified = chunks.resolve("verified");
         try (ChunkStore store = new PrivateChunkStores().open(chunks, () -> Long.MAX_VALUE)) {
-            listed = new TreeWriter(store).finish();
+            listed = new TreeWriter(store, TestTree.CODEC).finish();
             unlisted = store.put(new byte[] {1});
         }
-        Snapshot.Contents contents = new Snapshot.Contents(listed, NOW, 0, 0);
+        Snapshot.Contents contents = new Snapshot.Contents(listed, TestTree.KEY.id(), NOW, 0, 0);
         host.catalog.edit(edit ->
                 edit.add("name", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
         site.agents.get(0).replicator.close();
@@ -94,7 +94,7 @@ class LocalStoreTest {
             new TreeWalk(store, chunks::addAll).walk(root);
             store.flush();
             corrupt(store.read(root).orElseThrow());
-            Snapshot.Contents contents = new Snapshot.Contents(root, NOW, 0, 0);
+            Snapshot.Contents contents = new Snapshot.Contents(root, TestTree.KEY.id(), NOW, 0, 0);
             host.catalog.edit(edit ->
                     edit.add("corrupt", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
         }
@@ -134,7 +134,7 @@ class LocalStoreTest {
             assertThat(chunks.read(absent)).isEmpty();
             assertCollectsGarbage(store);
 
-            Snapshot.Contents contents = new Snapshot.Contents(absent, NOW, 0, 0);
+            Snapshot.Contents contents = new Snapshot.Contents(absent, TestTree.KEY.id(), NOW, 0, 0);
             host.catalog.edit(edit -> edit.add(
                     "unfinished", MANUAL, new Source("shop/data", "pvc-1", host.id), contents, List.of(host.id)));
 

@@ -15,6 +15,7 @@ import org.bowline.base.process.FileTree;
 import org.bowline.volumes.TestSite;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.tree.TestTree;
 import org.bowline.volumes.tree.TreeWalk;
 import org.bowline.volumes.tree.TreeWriter;
 import org.junit.jupiter.api.AutoClose;
@@ -41,7 +42,8 @@ class ReplicatorTest {
     /** Takes a snapshot on a host, and assigns it to that host and one other. */
     private static Snapshot take(TestSite.Agent host, TestSite.Agent other) throws IOException {
         return host.store.use(store -> {
-            Snapshot.Contents contents = new Snapshot.Contents(new TreeWriter(store).finish(), Instant.now(), 0, 0);
+            Snapshot.Contents contents = new Snapshot.Contents(
+                    new TreeWriter(store, TestTree.CODEC).finish(), TestTree.KEY.id(), Instant.now(), 0, 0);
             Source volume = new Source("shop/data", "pvc-1", host.id);
             host.catalog.edit(edit -> edit.add("name", MANUAL, volume, contents, List.of(host.id, other.id)));
             return host.catalog.index().ofVolume("pvc-1").get(0);
@@ -129,8 +131,8 @@ class ReplicatorTest {
 
     /** Assigns a snapshot to host a without storing any of its chunks. */
     private Snapshot addWithoutChunks(Snapshot.Trigger trigger) throws IOException {
-        Snapshot.Contents contents =
-                new Snapshot.Contents(new Digest(Digest.PREFIX + "0".repeat(64)), Instant.now(), 0, 0);
+        Snapshot.Contents contents = new Snapshot.Contents(
+                new Digest(Digest.PREFIX + "0".repeat(64)), TestTree.KEY.id(), Instant.now(), 0, 0);
         Source volume = new Source("shop/lost", "pvc-2", a.id);
         a.catalog.edit(edit -> edit.add("lost", trigger, volume, contents, List.of(a.id)));
         return a.catalog.index().ofClaim("shop/lost").get(0);

@@ -60,7 +60,7 @@ class SnapshotFilesTest {
     private Snapshot take(String claim) throws IOException {
         return b.store.use(store -> {
             var contents = new Snapshot.Contents(
-                    new TestTree(store).file("/rows", claim).finish(), Instant.now(), 0, 0);
+                    new TestTree(store).file("/rows", claim).finish(), TestTree.KEY.id(), Instant.now(), 0, 0);
             var source = new Snapshot.Source(claim, "pvc-" + claim.length(), b.id);
             a.catalog.edit(edit -> edit.add("first", Snapshot.Trigger.MANUAL, source, contents, List.of(b.id, c.id)));
             return a.catalog.index().ofClaim(claim).get(0);
@@ -145,5 +145,18 @@ class SnapshotFilesTest {
             assertThat(a.catalog.copies().of(snapshot)).hasSize(2);
             assertThat(a.catalog.copies().verified(snapshot)).contains(earlier);
         });
+    }
+
+    @Test
+    void aWorkerCopiesASnapshotThatItCannotRead() throws IOException {
+        TestSite.Agent worker = site.agents.get(3);
+        a.group.setDesiredVoters(Set.of(a.id));
+        worker.store.keys().remove(List.of(TestTree.MASTER));
+
+        a.catalog.addHolder(snapshot.number(), worker.id);
+
+        await().until(() ->
+                a.catalog.copies().of(a.catalog.get(snapshot.number())).contains(worker.id));
+        assertRefused(Refusal.FORBIDDEN, () -> read(worker, ROWS));
     }
 }

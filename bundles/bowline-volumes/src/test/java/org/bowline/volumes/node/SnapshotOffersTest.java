@@ -25,6 +25,7 @@ import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotIndex;
 import org.bowline.volumes.state.SnapshotSettings;
+import org.bowline.volumes.tree.TestTree;
 import org.bowline.volumes.tree.TreeWriter;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +56,8 @@ class SnapshotOffersTest {
         Agent host = holders[0];
         List<HostId> ids = Stream.of(holders).map(holder -> holder.id).toList();
         Snapshot snapshot = host.store.use(store -> {
-            Snapshot.Contents contents = new Snapshot.Contents(new TreeWriter(store).finish(), Instant.now(), 0, 0);
+            Snapshot.Contents contents = new Snapshot.Contents(
+                    new TreeWriter(store, TestTree.CODEC).finish(), TestTree.KEY.id(), Instant.now(), 0, 0);
             Source volume = new Source("shop/data", "pvc-1", host.id);
             host.catalog.edit(edit -> edit.add(name, Trigger.MANUAL, volume, contents, ids));
             return host.catalog.index().all().get(0);
@@ -96,7 +98,7 @@ class SnapshotOffersTest {
 
     private boolean offer(String name, String claim, byte[] rootChunk, byte[] proof) throws IOException {
         Digest root = new Digest(Digest.PREFIX + Sha256.hex(rootChunk));
-        Snapshot.Contents contents = new Snapshot.Contents(root, Instant.MAX, 0, 0);
+        Snapshot.Contents contents = new Snapshot.Contents(root, TestTree.KEY.id(), Instant.MAX, 0, 0);
         Snapshot forged = new Snapshot(
                 1, name, Trigger.BACKUP, new Source(claim, "pvc-1", a.id), contents, Map.of(b.id, 1L), true);
         return c.offers.offer(a.id, new CopyAssignment("invented", 1, forged), proof);
@@ -268,8 +270,8 @@ class SnapshotOffersTest {
     @Test
     void anIncompleteCopyIsNotCountedAndDoesNotMakeItsHostFail() throws IOException {
         Snapshot older = take("older", a);
-        Snapshot.Contents incomplete =
-                new Snapshot.Contents(new Digest(Digest.PREFIX + "0".repeat(64)), Instant.now(), 0, 0);
+        Snapshot.Contents incomplete = new Snapshot.Contents(
+                new Digest(Digest.PREFIX + "0".repeat(64)), TestTree.KEY.id(), Instant.now(), 0, 0);
 
         a.catalog.edit(edit -> {
             edit.addHolder(older, c.id);
@@ -292,5 +294,13 @@ class SnapshotOffersTest {
         assertThat(a.catalog.index().ofUnrecorded(volume)).isEmpty();
         assertThat(SnapshotIndex.nameForUnrecorded(new Source("shop/data", "pvc-1", c.id)))
                 .isNotEqualTo(name);
+    }
+
+    @Test
+    void anOfferCannotNameTheKeyOfAnotherNamespace() throws IOException {
+        byte[] root = {1};
+
+        assertThat(offer("forged", "wiki/data", root, root)).isFalse();
+        assertThat(offer("restored", "shop/copy", root, root)).isTrue();
     }
 }

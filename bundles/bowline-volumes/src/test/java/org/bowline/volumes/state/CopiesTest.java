@@ -23,9 +23,9 @@ class CopiesTest {
         cluster.failing.add(C);
         Map<HostId, HolderReport> reports =
                 new HashMap<>(cluster.view().copies().reports());
-        assertThat(new Copies(reports).isSettled(snapshot)).isTrue();
+        assertThat(new Copies(reports, Map.of()).isSettled(snapshot)).isTrue();
 
         reports.put(C, new HolderReport("group", 0, 0, List.of(), 0, 0, false, ""));
-        assertThat(new Copies(reports).isSettled(snapshot)).isFalse();
+        assertThat(new Copies(reports, Map.of()).isSettled(snapshot)).isFalse();
     }
 }

@@ -55,11 +55,12 @@ class StreamedTreesTest {
 
     private void verify(List<byte[]> chunks, List<Digest> roots) throws IOException {
         try (StreamedTrees trees = new StreamedTrees(directory)) {
+            roots.forEach(root -> trees.expect(TestTree.CODEC, root));
             for (byte[] chunk : chunks) {
                 trees.add(chunk);
             }
             for (Digest root : roots) {
-                trees.verify(root);
+                trees.verify(TestTree.CODEC, root);
             }
         }
     }
@@ -70,7 +71,7 @@ class StreamedTreesTest {
 
         verify(backUp(roots), roots);
 
-        StreamedTrees.check(store, roots.get(0), directory);
+        StreamedTrees.check(store, TestTree.CODEC, roots.get(0), directory);
         assertThat(directory).isDirectoryNotContaining("glob:**.tmp");
     }
 

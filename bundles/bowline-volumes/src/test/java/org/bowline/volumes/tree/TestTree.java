@@ -5,15 +5,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.identity.HostId;
+import org.bowline.volumes.keys.MasterKey;
+import org.bowline.volumes.keys.VolumeKey;
 
 /** Builds trees without a volume. Add entries in the order of their paths. */
 public final class TestTree {
+    /** All hosts of a test site have this key. */
+    public static final MasterKey MASTER = MasterKey.random();
+
+    public static final VolumeKey KEY = MASTER.derive("shop/data", new HostId("a".repeat(HostId.LENGTH)));
+    public static final ChunkCodec CODEC = new ChunkCodec(KEY);
+
     private final ChunkStore store;
     private final TreeWriter out;
 
     public TestTree(ChunkStore store) throws IOException {
         this.store = store;
-        out = new TreeWriter(store);
+        out = new TreeWriter(store, CODEC);
         directory("");
     }
 
@@ -34,7 +43,7 @@ public final class TestTree {
 
     public TestTree block(long index, String text) throws IOException {
         byte[] data = text.getBytes(StandardCharsets.US_ASCII);
-        out.add(new Block(index, Compression.store(store, data, data.length), new byte[0]));
+        out.add(new Block(index, CODEC.storeBlock(store, data, data.length), new byte[0]));
         return this;
     }
 

@@ -9,10 +9,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.bowline.api.Refusal;
+import org.bowline.api.content.Digest;
 import org.bowline.api.content.chunks.ChunkStore;
+import org.bowline.api.identity.HostId;
 import org.bowline.content.store.PrivateChunkStores;
+import org.bowline.volumes.keys.KeyId;
+import org.bowline.volumes.keys.MasterKey;
+import org.bowline.volumes.keys.VolumeKey;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +37,7 @@ class TreeFilesTest {
     }
 
     private TreeFiles files(TestTree tree) throws IOException {
-        return new TreeFiles(store::read, tree.finish());
+        return new TreeFiles(store::read, TestTree.CODEC, tree.finish());
     }
 
     private static String read(TreeFiles files, String path) throws IOException {
@@ -107,6 +113,30 @@ class TreeFilesTest {
 
         for (TestTree tree : trees) {
             assertThatThrownBy(() -> files(tree).list("", "", 9)).isInstanceOf(MalformedTreeException.class);
+        }
+    }
+
+    @Test
+    void chunksRevealNeitherNamesNorDataAndNeedTheKeyOfTheirClaimAndHost() throws IOException {
+        Digest root = new TestTree(store).file("/payroll", "salaries").finish();
+        List<Digest> chunks = new ArrayList<>();
+        new TreeWalk(store, chunks::addAll).walk(root);
+        KeyId own = TestTree.KEY.id();
+        List<VolumeKey> others = List.of(
+                TestTree.MASTER.derive("shop/log", own.host()),
+                TestTree.MASTER.derive(own.claim(), new HostId("b".repeat(HostId.LENGTH))),
+                MasterKey.random().derive(own.claim(), own.host()));
+
+        assertThat(new TestTree(store).file("/payroll", "salaries").finish()).isEqualTo(root);
+        assertThat(chunks).hasSizeGreaterThan(1);
+        for (Digest chunk : chunks) {
+            assertThat(store.read(chunk).orElseThrow())
+                    .asString(StandardCharsets.ISO_8859_1)
+                    .doesNotContain("payroll", "salaries");
+        }
+        for (VolumeKey other : others) {
+            assertThatThrownBy(() -> new TreeReader(store, new ChunkCodec(other), root))
+                    .isInstanceOf(MalformedTreeException.class);
         }
     }
 }
