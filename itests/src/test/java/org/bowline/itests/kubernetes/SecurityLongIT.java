@@ -111,7 +111,9 @@ class SecurityLongIT extends KubernetesScenario {
         assertRefused("snapshot-tasks/1", "TAKE RESTORE SPACE", "{'key':'a','serial':0}", "not a leader");
 
         // Without the root chunk as proof, an offer would make the worker a holder of any snapshot.
-        String contents = "{'root':'sha256:%s','time':'2020-01-01T00:00:00Z','bytes':1}".formatted("0".repeat(64));
+        String key = "{'master':'%s','claim':'%s','host':'%s'}".formatted("0".repeat(32), CLAIM, id(server));
+        String contents =
+                "{'root':'sha256:%s','key':%s,'time':'2020-01-01T00:00:00Z','bytes':1}".formatted("0".repeat(64), key);
         String snapshot = "{'name':'forged','trigger':'backup','source':%s,'contents':%s,'holders':{}}"
                 .formatted(source, contents);
         String offer =
@@ -138,6 +140,7 @@ class SecurityLongIT extends KubernetesScenario {
                 "null", "{}", "[".repeat(100_000), own + "}", own + ",'publicKey':''}", own + ",'publicKey':'MAA='}")) {
             assertRefused("kubernetes/1", "SIGN", argument, "detail");
             assertRefused("snapshot-offers/1", "OFFER", argument, "detail");
+            assertRefused("snapshot-keys/1", "STORE", argument, "detail");
         }
         awaitHealthy(2);
     }
