@@ -28,6 +28,7 @@ const STATES: Record<JoinToken['state'], [Tone, string]> = {
   valid: ['good', 'Valid'],
   'used-up': ['calm', 'Used up'],
   expired: ['calm', 'Expired'],
+  revoked: ['warn', 'Revoked (a host was stolen)'],
   'not-yet-valid': ['warn', 'Not yet valid (check this host’s clock)'],
 };
 

@@ -38,6 +38,7 @@ export const STATE_WORDS: Record<ClusterState, string> = {
   scaling: 'Scaling',
   upgrading: 'Upgrading',
   'upgrade-stopped': 'Upgrade stopped',
+  rotating: 'Rotating keys',
   deleting: 'Deleting',
 };
 

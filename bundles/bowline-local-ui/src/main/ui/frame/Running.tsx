@@ -1,3 +1,4 @@
+import { STATE_WORDS } from '../cluster';
 import { Chip } from '../parts/Chip';
 import { Link } from '../parts/Link';
 import { useStore, type State } from '../store';
@@ -33,7 +34,7 @@ function running({ link, updates, cluster }: State): Work[] {
   }
   const now = cluster?.cluster;
   if (now && now.state !== 'running' && now.state !== 'upgrade-stopped') {
-    found.push({ path: '/cluster', text: `${now.name} is ${now.state}` });
+    found.push({ path: '/cluster', text: `${now.name} is ${STATE_WORDS[now.state].toLowerCase()}` });
   }
   return found;
 }

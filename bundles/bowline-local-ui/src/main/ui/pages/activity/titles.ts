@@ -15,6 +15,7 @@ export const AUDIT_TITLES: Record<string, string> = {
   'cluster.replace': 'Cluster node replaced',
   'cluster.restart': 'Cluster node restarted',
   'cluster.rollback': 'Cluster rolled back',
+  'cluster.rotate-keys': 'Key rotation started',
   'cluster.upgrade': 'Cluster upgraded',
   'content.add': 'Content added',
   'content.cancel': 'Upload cancelled',

@@ -31,21 +31,34 @@ export function AddNodes({ hosts, onClose }: { hosts: Candidate[]; onClose: () =
   );
 }
 
+function Stolen({ checked, onChange }: { checked: boolean; onChange: (stolen: boolean) => void }) {
+  return (
+    <label class="option">
+      <input type="checkbox" checked={checked} onChange={() => onChange(!checked)} />
+      <strong>The host was stolen</strong>
+    </label>
+  );
+}
+
 /** Removes a node from the cluster, even if it is unreachable. */
 export function RemoveNode({ node, onClose }: NodeProps) {
+  const [stolen, setStolen] = useState(false);
   return (
     <PlanConfirm
       title={`Remove ${node.name} from the cluster?`}
       method="DELETE"
-      path={`${NODES}/${node.host}`}
+      path={`${NODES}/${node.host}${stolen ? '?stolen=true' : ''}`}
       danger
       after={after}
       onClose={onClose}
     >
-      <p>
-        <strong>{node.name}</strong> ({node.address}) will return to Ready. It stays linked, keeps the
-        group’s content, and can be added again.
-      </p>
+      {!stolen && (
+        <p>
+          <strong>{node.name}</strong> ({node.address}) will return to Ready. It stays linked, keeps the
+          group’s content, and can be added again.
+        </p>
+      )}
+      <Stolen checked={stolen} onChange={setStolen} />
     </PlanConfirm>
   );
 }
@@ -53,11 +66,13 @@ export function RemoveNode({ node, onClose }: NodeProps) {
 /** Replaces a node with another host in the same role. */
 export function ReplaceNode({ node, onClose }: NodeProps) {
   const [by, setBy] = useState('');
+  const [stolen, setStolen] = useState(false);
   return (
     <PlanConfirm
       title={`Replace ${node.name}?`}
       method="POST"
-      path={`${NODES}/${node.host}/replace`}
+      path={`${NODES}/${node.host}/replace${stolen ? '?stolen=true' : ''}`}
+      danger={stolen}
       body={{ by }}
       open={by === '' ? 'Select a replacement host.' : null}
       after={after}
@@ -65,11 +80,17 @@ export function ReplaceNode({ node, onClose }: NodeProps) {
     >
       <p>
         Another host will become a {node.role === 'worker' ? 'worker' : 'control-plane node'}.{' '}
-        <strong>{node.name}</strong> will return to Ready and stay linked.
+        <strong>{node.name}</strong> will {stolen ? 'be unlinked' : 'return to Ready and stay linked'}.
       </p>
       <Successor by={by} onPick={setBy} />
+      <Stolen checked={stolen} onChange={setStolen} />
     </PlanConfirm>
   );
+}
+
+/** Replaces the cluster secret and the keys that depend on it. */
+export function RotateKeys({ onClose }: { onClose: () => void }) {
+  return <PlanConfirm method="POST" path={`${ROOT}/rotate-keys`} danger after={after} onClose={onClose} />;
 }
 
 /** Restarts a node's programs. */

@@ -8,8 +8,8 @@ import { ProblemNotice } from '../../parts/Notice';
 import { PageHead } from '../../parts/PageHead';
 import { useSubject } from '../../topic';
 import { useStore } from '../../store';
-import { missingRole, missingRoleToDelete, missingRoleToRun } from './actions';
-import { AddNodes, DeleteCluster } from './Changes';
+import { missingRole, missingRoleToDelete, missingRoleToLead, missingRoleToRun } from './actions';
+import { AddNodes, DeleteCluster, RotateKeys } from './Changes';
 import { CreateDialog } from './CreateDialog';
 import { Leaders } from './Leaders';
 import { Nodes } from './Nodes';
@@ -31,8 +31,23 @@ export function Cluster() {
       {cluster && <UpgradeStopped cluster={cluster} />}
       {cluster && <Leaders cluster={cluster} />}
       {cluster && <Nodes cluster={cluster} />}
+      {cluster && cluster.afterTheft.length > 0 && <AfterTheft steps={cluster.afterTheft} />}
       {clusters && cluster && <Settings clusters={clusters} cluster={cluster} />}
     </>
+  );
+}
+
+function AfterTheft({ steps }: { steps: string[] }) {
+  return (
+    <section class="card" aria-labelledby="theft-title">
+      <h2 id="theft-title">After the theft</h2>
+      <p class="hint">Bowline cannot take these steps for you, and does not know whether you have taken them.</p>
+      <ul>
+        {steps.map((step) => (
+          <li key={step}>{step}.</li>
+        ))}
+      </ul>
+    </section>
   );
 }
 
@@ -80,6 +95,15 @@ function Actions({ clusters, cluster }: { clusters: Clusters; cluster: Running }
   return (
     <>
       <VersionButtons clusters={clusters} cluster={cluster} />
+      {cluster.driver !== 'roles-only' && (
+        <DialogButton
+          icon="key"
+          reason={missingRoleToLead(state) ?? clusters.cannotChange}
+          dialog={(close) => <RotateKeys onClose={close} />}
+        >
+          Rotate keys
+        </DialogButton>
+      )}
       <DialogButton
         kind="primary"
         icon="link"

@@ -36,6 +36,7 @@ const STYLES: Record<NodeState, StateStyle> = {
   },
   starting: { tone: 'busy', icon: 'sync', word: 'Starting', progress: 0, description: '' },
   upgrading: { tone: 'busy', icon: 'sync', word: 'Upgrading', progress: 0, description: '' },
+  rotating: { tone: 'busy', icon: 'key', word: 'Rotating keys', progress: 0, description: '' },
   running: { tone: 'good', icon: 'check', word: 'Running', progress: 3, description: '' },
   failed: {
     tone: 'bad',

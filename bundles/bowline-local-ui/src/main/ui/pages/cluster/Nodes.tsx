@@ -32,6 +32,9 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
           />
         </h2>
         {cluster.degraded && <p>{cluster.degraded}.</p>}
+        {cluster.pending.map((work) => (
+          <p key={work}>{work}.</p>
+        ))}
         <p class="hint">
           Created {since(cluster.since)}
           {cluster.state !== 'deleting' && ` on ${nameOf(state, cluster.by)}`} · {running} of{' '}

@@ -181,6 +181,7 @@ class RemoteShellSlowIT {
         laptop.json(5, "alpha", "cluster:replace alpha --by beta -y");
         laptop.json(5, "alpha", "cluster:upgrade web.tar -y");
         laptop.json(5, "alpha", "cluster:rollback -y");
+        laptop.json(5, "alpha", "cluster:rotate-keys -y");
         laptop.json(2, "alpha", "cluster:configure colour=red -y");
         checkTrustInASignedProvider();
 

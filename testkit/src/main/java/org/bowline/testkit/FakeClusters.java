@@ -198,7 +198,9 @@ public final class FakeClusters implements Clusters {
                 change.parameters(),
                 change.content().isPresent() ? PARAMETERS : List.of(),
                 true,
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     private static ClusterView.Node node(HostId host, NodeRole role) {
@@ -238,7 +240,9 @@ public final class FakeClusters implements Clusters {
                 was.parameters(),
                 was.parameterDefinitions(),
                 was.hasCredentials(),
-                was.health());
+                was.health(),
+                was.pending(),
+                was.afterTheft());
     }
 
     private static ClusterView.Node with(ClusterView.Node was, NodeState state, String reason) {

@@ -2,6 +2,7 @@ package org.bowline.cluster;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,6 +38,8 @@ final class ClusterProgress {
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
+    private List<String> earlierTheft = List.of(); // the manual steps that the previous change has listed
+    private List<String> afterTheft = List.of();
     private String verb;
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
@@ -71,6 +74,7 @@ final class ClusterProgress {
             begin(now);
         }
         verb = next;
+        afterTheft = cluster.map(Details::afterTheft).orElse(List.of());
         cluster.ifPresentOrElse(this::addNodes, () -> leave(view));
         if (ended.isEmpty() && isSettled(view)) {
             ended = Optional.of(now);
@@ -112,6 +116,7 @@ final class ClusterProgress {
     /** Restarts the operation for a new change, keeping the nodes that remained after the previous change. */
     private void begin(Instant at) {
         since = at;
+        earlierTheft = afterTheft;
         leaving.clear();
         ended = Optional.empty();
         steps.values().removeIf(step -> step.message().equals(LEFT));
@@ -133,6 +138,7 @@ final class ClusterProgress {
             case FORMING -> "Create";
             case SCALING -> SCALE;
             case UPGRADING, UPGRADE_STOPPED -> "Upgrade";
+            case ROTATING -> "Rotate the keys of";
             case DELETING -> DELETE;
             case RUNNING -> scaled ? SCALE : verb;
         };
@@ -160,7 +166,7 @@ final class ClusterProgress {
     private static Status status(NodeState state) {
         return switch (state) {
             case WAITING, AWAY -> Status.PENDING;
-            case JOINING, STARTING, UPGRADING, LEAVING -> Status.IN_PROGRESS;
+            case JOINING, STARTING, UPGRADING, ROTATING, LEAVING -> Status.IN_PROGRESS;
             case RUNNING -> Status.COMPLETED;
             case FAILED -> Status.FAILED;
         };
@@ -201,6 +207,18 @@ final class ClusterProgress {
                         message));
     }
 
+    /** Returns the steps of the nodes, the remaining work, and what a theft during this change leaves to the user. */
+    private List<Step> allSteps(Optional<Details> cluster) {
+        List<Step> all = new ArrayList<>(steps.values());
+        for (String work : cluster.map(Details::pending).orElse(List.of())) {
+            all.add(new Step(Optional.empty(), name, Status.IN_PROGRESS, since, work));
+        }
+        if (!afterTheft.equals(earlierTheft)) {
+            afterTheft.forEach(task -> all.add(new Step(Optional.empty(), "Manual step", Status.PENDING, since, task)));
+        }
+        return all;
+    }
+
     private Operation operation(Optional<Details> cluster) {
         boolean forming =
                 cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
@@ -213,7 +231,7 @@ final class ClusterProgress {
                 ended.isPresent() ? outcome : Status.IN_PROGRESS,
                 since,
                 ended,
-                List.copyOf(steps.values()),
+                allSteps(cluster),
                 cancelled ? Optional.of(new Reason("The removal was cancelled", "")) : Optional.empty(),
                 forming ? Optional.of("Deletes the cluster and returns its hosts to Ready.") : Optional.empty());
     }

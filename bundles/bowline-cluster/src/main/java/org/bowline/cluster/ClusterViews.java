@@ -1,5 +1,6 @@
 package org.bowline.cluster;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Candidate;
 import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.api.cluster.Handover;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
@@ -21,6 +23,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.plan.ClusterChangeChecks;
+import org.bowline.cluster.plan.KeyPlans;
 import org.bowline.cluster.plan.PlanTexts;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
@@ -74,7 +77,25 @@ record ClusterViews(
                 drivers.find(cluster.provider().driver())
                         .filter(RoleDriver::hasCredentials)
                         .isPresent(),
-                hosts.health(cluster));
+                hosts.health(cluster),
+                pending(cluster),
+                KeyPlans.manualSteps(snapshot.stolen().stream()
+                        .filter(host -> host.cluster().equals(cluster.id()))
+                        .toList()));
+    }
+
+    private List<String> pending(Cluster cluster) {
+        List<String> pending = new ArrayList<>();
+        for (Handover handover : cluster.handovers()) {
+            if (!handover.copies().isEmpty()) {
+                String progress = handover.why().isEmpty() ? "Waiting for the node to leave" : handover.why();
+                pending.add("The volumes of " + snapshot.name(handover.host()) + " are not restored yet. " + progress);
+            }
+        }
+        if (cluster.rotation().requested()) {
+            pending.add("The key rotation has not started yet, so the old keys are still valid");
+        }
+        return cluster.phase() == Phase.DELETING ? List.of() : pending;
     }
 
     private static ClusterView.State state(Cluster cluster, List<ClusterView.Node> nodes) {
@@ -84,11 +105,15 @@ record ClusterViews(
                     .anyMatch(node -> node.host().equals(upgrading.get()) && node.state() == NodeState.FAILED);
             return failed ? ClusterView.State.UPGRADE_STOPPED : ClusterView.State.UPGRADING;
         }
-        boolean scaling = cluster.nodes().stream().anyMatch(node -> node.stage() != Stage.JOINED);
+        boolean scaling = cluster.nodes().stream().anyMatch(node -> node.stage() != Stage.JOINED)
+                || cluster.handovers().stream()
+                        .anyMatch(handover -> !handover.copies().isEmpty());
+        ClusterView.State scaled =
+                cluster.rotation().unfinished() ? ClusterView.State.ROTATING : ClusterView.State.RUNNING;
         return switch (cluster.phase()) {
             case FORMING -> ClusterView.State.FORMING;
             case DELETING -> ClusterView.State.DELETING;
-            case RUNNING -> scaling ? ClusterView.State.SCALING : ClusterView.State.RUNNING;
+            case RUNNING -> scaling ? ClusterView.State.SCALING : scaled;
         };
     }
 
@@ -98,9 +123,19 @@ record ClusterViews(
         Reason unreachable = new Reason(Refusal.PEER_UNREACHABLE, "The node is unreachable");
         boolean isUnreachable = state == NodeState.AWAY;
         String reason = node.why().isEmpty() ? role.map(RoleState::reason).orElse("") : node.why();
+        Optional<String> rotation = hosts.keyRotation(cluster, node.host());
+        if (rotation.isPresent()
+                && (state == NodeState.RUNNING
+                        || (state == NodeState.STARTING && cluster.rotation().running()))) {
+            state = NodeState.ROTATING;
+            reason =
+                    reason.isEmpty() || reason.equals(rotation.get()) ? rotation.get() : rotation.get() + ". " + reason;
+        } else if (snapshot.isStolen(node.host())) {
+            reason = "The host was stolen, and is unlinked" + (reason.isEmpty() ? "" : ". " + reason);
+        }
         return new ClusterView.Node(
                 node.host(),
-                snapshot.view().name(node.host()),
+                snapshot.name(node.host()),
                 snapshot.address(node.host()),
                 node.role(),
                 state,
@@ -115,7 +150,7 @@ record ClusterViews(
     }
 
     private NodeState state(Cluster cluster, Node node, Optional<RoleState> role) {
-        if (!hosts.reachable(node.host())) {
+        if (!hosts.reachable(node.host()) && !snapshot.isStolen(node.host())) {
             return NodeState.AWAY;
         }
         if (cluster.phase() == Phase.DELETING || node.stage() == Stage.LEAVING) {

@@ -8,15 +8,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.ChangeListeners;
 import org.bowline.api.Reason;
@@ -33,7 +30,6 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Group;
-import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
@@ -57,7 +53,7 @@ import org.bowline.cluster.leader.ClusterReconciler;
 import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.ClusterChangePlanner;
-import org.bowline.cluster.plan.ClusterChangePlanner.Draft;
+import org.bowline.cluster.plan.Draft;
 import org.bowline.cluster.plan.ProviderTrust;
 import org.bowline.cluster.query.NodeQueries;
 import org.bowline.cluster.state.ClusterSlices;
@@ -176,8 +172,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         choices = new WorkloadChoices(() -> drivers, catalog::items);
         hostRole = new RoleReconciler(slices, presence, audit, availableDrivers, secrets, folder, nanos);
         ActingHostFailover failover = new ActingHostFailover(writer, GroupClusters::newId, nanos);
-        ClusterReconciler reconciler = new ClusterReconciler(
-                group, slices, presence, availableDrivers, failover, hostRole, joinTimeout, nanos);
+        ClusterReconciler reconciler =
+                new ClusterReconciler(writer, presence, availableDrivers, failover, hostRole, joinTimeout, nanos);
         hostRounds = new ReconcileLoop("bowline-cluster", this::hostRound);
         leaderRounds = new ReconcileLoop("bowline-cluster-lead", reconciler::round);
     }
@@ -235,8 +231,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     private ClusterView view(Snapshot snapshot) {
-        ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
-        RoleReports reports = new RoleReports(snapshot.view().self(), presence.reports());
+        RoleReports reports = RoleReports.of(snapshot.view(), presence);
+        ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get(), reports);
         return new ClusterViews(snapshot, checks, reports, choices, availableDrivers).all();
     }
 
@@ -247,7 +243,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     }
 
     private Draft draft(Snapshot snapshot, ClusterChange change) throws IOException {
-        ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get());
+        RoleReports reports = RoleReports.of(snapshot.view(), presence);
+        ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get(), reports);
         return new ClusterChangePlanner(snapshot, checks, queries, catalog, slices::inCatalog, GroupClusters::newId)
                 .draft(change);
     }
@@ -265,48 +262,19 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
      */
     @Override
     public void change(ClusterChange change, Approval approval, Actor actor, Guard guard) throws IOException {
-        String action = "cluster." + change.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         Audit.Action<Cluster> work = () -> Attempt.retryOnConflict(() -> {
             Snapshot snapshot = slices.snapshot();
             guard.check(view(snapshot));
             Draft draft = draft(snapshot, change);
             approval.check(trust.review(snapshot, draft, actor));
-            return writer.commit(draft.next().orElseThrow(), draft.leaving(), draft.preconditions(), actor);
+            return writer.commit(draft.next().orElseThrow(), draft.otherChanges(slices), draft.preconditions(), actor);
         });
-        audit.call(actor, action, subject(change), work, next -> detail(change, next));
-    }
-
-    /** Returns the id of the node that the change targets, or an empty string if it targets the whole cluster. */
-    private static String subject(ClusterChange change) {
-        if (change instanceof ClusterChange.Restart restart) {
-            return restart.node().value();
-        }
-        if (change instanceof ClusterChange.Remove remove) {
-            return remove.node().value();
-        }
-        return change instanceof ClusterChange.Replace replace ? replace.node().value() : "";
-    }
-
-    /** Describes the desired state after the change, for the audit log. */
-    private String detail(ClusterChange change, Cluster next) {
-        GroupView view = group.view();
-        if (change instanceof ClusterChange.Upgrade || change instanceof ClusterChange.Rollback) {
-            return next.name() + " switches to " + next.provider().title();
-        }
-        if (change instanceof ClusterChange.Configure) {
-            return next.name() + ": " + new TreeMap<>(next.parameters());
-        }
-        if (change instanceof ClusterChange.Restart restart) {
-            return view.name(restart.node()) + " restarts "
-                    + next.providerOf(restart.node()).title();
-        }
-        return next.nodes().stream()
-                .map(node -> {
-                    boolean leaves = next.phase() == Cluster.Phase.DELETING || node.stage() == Cluster.Stage.LEAVING;
-                    return view.name(node.host()) + " "
-                            + (leaves ? "back to Ready" : node.role().label());
-                })
-                .collect(Collectors.joining(", ", next.name() + ": ", ""));
+        audit.call(
+                actor,
+                ChangeAudit.action(change),
+                ChangeAudit.subject(change),
+                work,
+                next -> ChangeAudit.detail(slices.snapshot(), change, next));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Reason;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class EvacuationTest extends FiveHosts implements ClusterStorage {
     private volatile boolean fits = true;
     private volatile boolean moved;
+    private volatile Optional<HostId> receiver = Optional.empty();
 
     @Override
     public String driver() {
@@ -42,7 +44,21 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
     }
 
     @Override
-    public void evacuate(HostId node) throws IOException {
+    public Rescue planRescue(HostId host, Optional<HostId> successor) {
+        return new Rescue(Plan.titled("").warning("loses writes").build(), Map.of("volume", Instant.EPOCH));
+    }
+
+    @Override
+    public void rescue(HostId host, Optional<HostId> successor, Map<String, Instant> copies) throws IOException {
+        receiver = successor;
+        if (!moved) {
+            throw new IOException("restoring " + copies);
+        }
+    }
+
+    @Override
+    public void evacuate(HostId node, Optional<HostId> successor) throws IOException {
+        receiver = successor;
         if (!moved) {
             throw new IOException("still moving");
         }
@@ -158,5 +174,60 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         awaitReason("cannot expel b");
         assertThat(operation().cancelling()).isEmpty();
         refused(Cancellation.REFUSED, () -> a.clusters().cancel(operation().id(), TestAgent.ADMIN));
+    }
+
+    private void awaitRestore() {
+        fleet.skipUntil(
+                Duration.ofSeconds(2),
+                () -> operation().steps().stream()
+                        .anyMatch(step -> step.message().contains("restoring {volume=" + Instant.EPOCH)));
+    }
+
+    @Test
+    void theSuccessorOfAWorkingNodeGetsItsData() throws IOException {
+        a.change(new ClusterChange.Replace(b.id(), c.id()));
+
+        awaitReason("still moving");
+        assertThat(receiver).contains(c.id());
+    }
+
+    @Test
+    void theDataOfADeadNodeIsRestoredOnItsSuccessorEvenAfterARestart() throws IOException {
+        b.stop();
+        ClusterChange change = new ClusterChange.Replace(b.id(), c.id());
+        assertThat(a.clusters().plan(change).warnings()).containsExactly("loses writes");
+
+        a.change(change);
+        a.stop();
+        a.start();
+        a.clusters().storages = List.of(this);
+
+        awaitRestore();
+        assertThat(receiver).contains(c.id());
+        assertThat(nodes()).extracting(ClusterView.Node::name).containsExactly("a", "c");
+        assertThat(a.view().settled()).isFalse();
+        moved = true;
+        fleet.skipUntil(Duration.ofSeconds(2), () -> operation().status() == Operation.Status.COMPLETED);
+    }
+
+    @Test
+    void aRestoreThatIsStuckDoesNotPreventTheRotationAfterATheft() throws IOException {
+        a.change(new ClusterChange.Remove(b.id(), true));
+
+        awaitRestore();
+        fleet.skipUntil(Duration.ofSeconds(60), () -> a.driver.secrets.size() == 2);
+        assertThat(operation().finished()).isFalse();
+    }
+
+    @Test
+    void aDeadHostThatIsAddedAgainKeepsTheDataThatWasNotRestored() throws IOException {
+        b.stop();
+        a.change(new ClusterChange.Replace(b.id(), c.id()));
+        awaitRestore();
+
+        b.start();
+        a.change(new ClusterChange.Add(fleet.roles("", "b")));
+
+        fleet.awaitRunning("a", "b c");
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterHealth;
@@ -16,6 +17,7 @@ import org.bowline.api.cluster.Preflight;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.content.Digest;
+import org.bowline.api.plan.Plan;
 
 /** An in-memory driver that tests can configure to fail. */
 final class FakeDriver implements RoleDriver {
@@ -35,6 +37,9 @@ final class FakeDriver implements RoleDriver {
     volatile boolean inOrder = true;
     volatile boolean slow;
     volatile boolean stuck;
+    volatile boolean canRotate = true;
+    volatile Optional<String> rotation = Optional.empty();
+    final Set<String> secrets = new CopyOnWriteArraySet<>(); // all that were ever assigned
     volatile Set<String> cannotExpel = Set.of(); // names of the nodes that cannot be expelled
     volatile Runnable onFailedExpel = () -> {}; // runs before each failed expulsion
 
@@ -95,6 +100,7 @@ final class FakeDriver implements RoleDriver {
     @Override
     public RoleState reconcile(Assignment assignment) {
         onReconcile.run();
+        secrets.add(assignment.secret());
         if (broken || assignment.content().filter(bad::contains).isPresent()) {
             return RoleState.failed("The workload is broken", "Fix the workload.");
         }
@@ -137,5 +143,18 @@ final class FakeDriver implements RoleDriver {
     @Override
     public Optional<ClusterHealth> clusterHealth() {
         return clusterHealth;
+    }
+
+    @Override
+    public Optional<Plan> planKeyRotation() {
+        return canRotate
+                ? Optional.of(
+                        Plan.titled("").change("The fake key", "is replaced").build())
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> keyRotation() {
+        return rotation;
     }
 }

@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 import org.bowline.api.group.FeedState;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.ProtocolHandler;
@@ -74,6 +77,20 @@ class ThreeVotersTest {
         await().untilAsserted(() -> assertThat(all)
                 .allSatisfy(host -> assertThat(host.texts()).containsExactly("by a", "by b", "by c", "one")));
         assertThat(b.notes().get("by b").orElseThrow().host()).isEqualTo(b.id());
+    }
+
+    @Test
+    void anExpelledLeaderStopsBeingAVoterAlthoughItStillRuns() throws IOException {
+        GroupHost stolen = leading(all);
+        List<GroupHost> others = all.stream().filter(host -> host != stolen).toList();
+
+        others.get(0).group().commit(Commit.of(Actor.SYSTEM, new Change.Expel(stolen.id(), 0)));
+
+        await().until(() ->
+                others.stream().noneMatch(host -> host.view().voters().contains(stolen.id())));
+        others.get(1).writeWithRetry("secret");
+        await().untilAsserted(() -> assertThat(others.get(0).texts()).contains("secret"));
+        assertThat(stolen.texts()).doesNotContain("secret");
     }
 
     @Test

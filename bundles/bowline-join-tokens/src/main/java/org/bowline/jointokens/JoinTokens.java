@@ -18,6 +18,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.Audit;
+import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
@@ -92,7 +93,10 @@ public final class JoinTokens implements TokenAuthority {
         EXPIRED,
         /** This host's clock is earlier than the token's creation time, so the token's age cannot be determined. */
         @JsonProperty("not-yet-valid")
-        NOT_YET_VALID
+        NOT_YET_VALID,
+        /** A host was stolen after the token's creation. It may have the secret, or can obtain it from a new host. */
+        @JsonProperty("revoked")
+        REVOKED
     }
 
     /**
@@ -126,6 +130,7 @@ public final class JoinTokens implements TokenAuthority {
     private final Audit audit;
     private final InstantSource clock;
     private final Slice<StoredJoinToken> tokens;
+    private final Slice<StolenHost> thefts;
 
     @Activate
     public JoinTokens(
@@ -140,21 +145,27 @@ public final class JoinTokens implements TokenAuthority {
         this.audit = audit;
         this.clock = clock;
         this.tokens = group.slice(SLICE, StoredJoinToken.class);
+        this.thefts = group.slice(StolenHost.SLICE, StolenHost.class);
     }
 
-    /** Returns all tokens that have not been revoked, sorted by name. */
+    /** Returns all tokens that no user has revoked, sorted by name. */
     public List<Row> list() {
         return tokens.all().entrySet().stream()
-                .map(entry -> row(entry.getKey(), entry.getValue().value()))
+                .map(entry -> row(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    private Row row(String name, StoredJoinToken token) {
+    private Row row(String name, Entry<StoredJoinToken> entry) {
+        StoredJoinToken token = entry.value();
         Instant end = Instant.ofEpochSecond(token.expiresAt());
-        return new Row(name, token.createdBy(), end, token.uses(), token.usesLeft(), state(token));
+        return new Row(name, token.createdBy(), end, token.uses(), token.usesLeft(), state(entry));
     }
 
-    private State state(StoredJoinToken token) {
+    private State state(Entry<StoredJoinToken> entry) {
+        if (thefts.all().values().stream().anyMatch(theft -> theft.revision() > entry.revision())) {
+            return State.REVOKED;
+        }
+        StoredJoinToken token = entry.value();
         long now = clock.instant().getEpochSecond();
         if (now >= token.expiresAt()) {
             return State.EXPIRED;
@@ -278,8 +289,9 @@ public final class JoinTokens implements TokenAuthority {
         StoredJoinToken token = entry.value();
         Instant end = Instant.ofEpochSecond(token.expiresAt());
         String now = "; the leader's clock shows " + clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        switch (state(token)) {
+        switch (state(entry)) {
             case VALID -> {}
+            case REVOKED -> throw refused("The join token was revoked, because a host was stolen");
             case EXPIRED -> throw refused("The join token expired at " + end + now);
             case NOT_YET_VALID ->
                 throw refused("The join token is not valid before " + Instant.ofEpochSecond(token.createdAt()) + now);

@@ -20,6 +20,8 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
+import org.bowline.api.cluster.StolenHost;
+import org.bowline.api.group.Commit;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.JoinConfig;
@@ -124,6 +126,24 @@ class JoinTokenTest {
 
         assertThat(a.tokens.list()).extracting(JoinTokens.Row::usesLeft).containsExactly(0);
         assertThat(refusal(() -> a.tokens.use("rack", hash, false))).isEqualTo(Refusal.JOIN_TOKEN_REFUSED);
+    }
+
+    @Test
+    void aTheftRevokesTheEarlierTokensAndBansTheHostsKey() throws IOException {
+        JoinConfig earlier = create("earlier", 5);
+        StolenHost stolen = new StolenHost(b.identity.id(), "b", "edge", true);
+        a.group.commit(Commit.of(
+                OPERATOR,
+                a.group
+                        .slice(StolenHost.SLICE, StolenHost.class)
+                        .put(stolen.host().value(), stolen)));
+        JoinConfig later = create("later", 5);
+        Agent c = new Agent("c");
+
+        assertThat(refusalDetail(link(c, earlier))).contains("stolen");
+        assertThat(link(b, later).toString()).contains("no longer accepts the key of b");
+        assertThat(link(c, later).status()).isEqualTo(Status.COMPLETED);
+        assertThat(a.pairing.hosts()).extracting(HostRow::name).containsExactly("a", "c");
     }
 
     @Test

@@ -39,6 +39,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class ClusterRoutes implements Routes, EventSource {
     private static final String ROLE_NOTE =
             " Requires the deployer role if the cluster runs programs, or admin if the set of leaders changes.";
+    private static final String STOLEN =
+            "Set to true if the host was stolen. Unlinks it at once, restores its volumes from snapshots, and rotates the keys. Requires the admin role.";
 
     private record Credentials(Map<String, String> credentials) {}
 
@@ -133,20 +135,29 @@ public final class ClusterRoutes implements Routes, EventSource {
                         Role.DEPLOYER,
                         "Rolls back the last cluster upgrade.",
                         this::rollback),
+                change(
+                        "POST",
+                        "/cluster/rotate-keys",
+                        Role.ADMIN,
+                        "Replaces the cluster secret and all keys of the cluster.",
+                        exchange -> submit(exchange, new ClusterChange.RotateKeys())),
                 change("POST", "/cluster/nodes", Role.OPERATOR, "Adds nodes to the cluster." + ROLE_NOTE, this::add)
                         .withBody(AddRequest.class),
                 change(
-                        "DELETE",
-                        "/cluster/nodes/{id}",
-                        Role.OPERATOR,
-                        "Removes a node from the cluster." + ROLE_NOTE,
-                        this::remove),
+                                "DELETE",
+                                "/cluster/nodes/{id}",
+                                Role.OPERATOR,
+                                "Removes a node from the cluster." + ROLE_NOTE,
+                                this::remove)
+                        .withQuery("stolen", STOLEN),
                 change(
                                 "POST",
                                 "/cluster/nodes/{id}/replace",
                                 Role.OPERATOR,
-                                "Replaces a node with another host, which takes over its role." + ROLE_NOTE,
+                                "Replaces a node with another host, which takes over its role and its volumes."
+                                        + ROLE_NOTE,
                                 this::replace)
+                        .withQuery("stolen", STOLEN)
                         .withBody(Successor.class),
                 change("POST", "/cluster/nodes/{id}/restart", Role.OPERATOR, "Restarts a node.", this::restart),
                 Route.of("GET", "/cluster/nodes/{id}/logs", Role.OPERATOR, this::logs)
@@ -221,12 +232,12 @@ public final class ClusterRoutes implements Routes, EventSource {
     }
 
     private void remove(Exchange exchange) throws IOException {
-        submit(exchange, new ClusterChange.Remove(exchange.host("id")));
+        submit(exchange, new ClusterChange.Remove(exchange.host("id"), exchange.flag("stolen")));
     }
 
     private void replace(Exchange exchange) throws IOException {
         String by = exchange.body(Successor.class).by();
-        submit(exchange, new ClusterChange.Replace(exchange.host("id"), Exchange.hostId(by)));
+        submit(exchange, new ClusterChange.Replace(exchange.host("id"), Exchange.hostId(by), exchange.flag("stolen")));
     }
 
     private void upgrade(Exchange exchange) throws IOException {

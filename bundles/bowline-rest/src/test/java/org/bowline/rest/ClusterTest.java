@@ -101,6 +101,23 @@ class ClusterTest {
     }
 
     @Test
+    void onlyAnAdminRotatesTheKeysOrReportsATheft() throws Exception {
+        String replace = "/cluster/nodes/" + FakeClusters.BETA + "/replace?stolen=true";
+        String by = "{\"by\":\"%s\"}".formatted(FakeClusters.GAMMA);
+        assertThat(refused("deployer", "POST", "/cluster/rotate-keys", "{}")).isEqualTo("forbidden");
+        assertThat(refused("deployer", "POST", replace, by)).isEqualTo("forbidden");
+
+        api.send("admin", "POST", "/cluster/rotate-keys", "{}");
+        api.send("admin", "POST", replace, by);
+
+        assertThat(api.clusters.requests)
+                .extracting(Request::change)
+                .containsExactly(
+                        new ClusterChange.RotateKeys(),
+                        new ClusterChange.Replace(FakeClusters.BETA, FakeClusters.GAMMA, true));
+    }
+
+    @Test
     void aDeployerUpgradesAndAnOperatorRestarts() throws Exception {
         api.clusters.change(CREATE, ANN);
         String version = "{\"content\":\"%s\",\"workersFirst\":true}".formatted(FakeClusters.PROVIDER);

@@ -13,7 +13,8 @@ import org.bowline.api.identity.HostId;
  * @param name the cluster name
  * @param content the content item to run; empty if the driver does not need one
  * @param images the image digests by image name; see {@link RoleDriver#images}
- * @param secret 64 hex digits, known only to the nodes of this cluster; must never be logged
+ * @param secret 64 hex digits, known only to the nodes of this cluster; must never be logged. Until this node has
+ *     received a new secret, it is the previous one, and does not match {@link Cluster#secretHash}
  * @param first whether this host bootstraps the cluster for the other nodes to join
  * @param self this host
  * @param nodes the nodes that have joined or are joining, including this host, in join order

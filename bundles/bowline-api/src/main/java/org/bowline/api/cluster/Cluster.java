@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes in join order
  * @param upgrade the progress of the current upgrade
  * @param parameters the value of each {@linkplain RoleDriver#parameters parameter} by name
+ * @param rotation the progress of the current key rotation
+ * @param handovers the hosts whose data has yet to reach other nodes
  */
 public record Cluster(
         String id,
@@ -40,7 +42,9 @@ public record Cluster(
         Instant since,
         List<Node> nodes,
         UpgradeProgress upgrade,
-        Map<String, String> parameters) {
+        Map<String, String> parameters,
+        RotationProgress rotation,
+        List<Handover> handovers) {
     /** The name of the cluster module's slice. */
     public static final String SLICE = "cluster";
 
@@ -51,6 +55,35 @@ public record Cluster(
         nodes = List.copyOf(nodes);
         upgrade = Objects.requireNonNullElse(upgrade, UpgradeProgress.NONE); // null if written by an older release
         parameters = Map.copyOf(Objects.requireNonNullElse(parameters, Map.of()));
+        rotation = Objects.requireNonNullElse(rotation, RotationProgress.NONE);
+        handovers = List.copyOf(Objects.requireNonNullElse(handovers, List.of()));
+    }
+
+    /** Creates a cluster that has its first secret, and no handovers. */
+    public Cluster(
+            String id,
+            String name,
+            Provider provider,
+            HostId by,
+            Phase phase,
+            String secretHash,
+            Instant since,
+            List<Node> nodes,
+            UpgradeProgress upgrade,
+            Map<String, String> parameters) {
+        this(
+                id,
+                name,
+                provider,
+                by,
+                phase,
+                secretHash,
+                since,
+                nodes,
+                upgrade,
+                parameters,
+                RotationProgress.NONE,
+                List.of());
     }
 
     /** The lifecycle phase of a cluster. */
@@ -176,12 +209,24 @@ public record Cluster(
 
     /** Returns a copy with the given secret hash. */
     public Cluster withSecret(String hash) {
-        return new Cluster(id, name, provider, by, phase, hash, since, nodes, upgrade, parameters);
+        return new Cluster(id, name, provider, by, phase, hash, since, nodes, upgrade, parameters, rotation, handovers);
     }
 
     /** Returns a copy that is marked as being deleted by the given host. */
     public Cluster deletedBy(HostId host) {
-        return new Cluster(id, name, provider, host, Phase.DELETING, secretHash, since, nodes, upgrade, parameters);
+        return new Cluster(
+                id,
+                name,
+                provider,
+                host,
+                Phase.DELETING,
+                secretHash,
+                since,
+                nodes,
+                upgrade,
+                parameters,
+                rotation,
+                handovers);
     }
 
     /** Returns a copy with the given phase and nodes. The upgrade steps of removed nodes are dropped. */
@@ -190,17 +235,53 @@ public record Cluster(
         List<UpgradeProgress.Step> steps = upgrade.steps().stream()
                 .filter(step -> hosts.contains(step.host()))
                 .toList();
-        return new Cluster(id, name, provider, by, next, secretHash, since, newNodes, upgrade.with(steps), parameters);
+        return new Cluster(
+                id,
+                name,
+                provider,
+                by,
+                next,
+                secretHash,
+                since,
+                newNodes,
+                upgrade.with(steps),
+                parameters,
+                rotation,
+                handovers);
     }
 
     /** Returns a copy with the given provider version and upgrade progress. */
     public Cluster with(Provider version, UpgradeProgress progress) {
-        return new Cluster(id, name, version, by, phase, secretHash, since, nodes, progress, parameters);
+        return new Cluster(
+                id, name, version, by, phase, secretHash, since, nodes, progress, parameters, rotation, handovers);
     }
 
     /** Returns a copy with the given parameter values. */
     public Cluster withParameters(Map<String, String> values) {
-        return new Cluster(id, name, provider, by, phase, secretHash, since, nodes, upgrade, values);
+        return new Cluster(
+                id, name, provider, by, phase, secretHash, since, nodes, upgrade, values, rotation, handovers);
+    }
+
+    /** Returns a copy with the given progress of the key rotation. */
+    public Cluster withRotation(RotationProgress next) {
+        return new Cluster(
+                id, name, provider, by, phase, secretHash, since, nodes, upgrade, parameters, next, handovers);
+    }
+
+    /** Returns a copy with the given handovers. */
+    public Cluster withHandovers(List<Handover> next) {
+        return new Cluster(
+                id, name, provider, by, phase, secretHash, since, nodes, upgrade, parameters, rotation, next);
+    }
+
+    /** Returns the node that should get a host's data, or empty if there is none or it is being removed. */
+    public Optional<Node> successorOf(HostId host) {
+        return handovers.stream()
+                .filter(handover -> handover.host().equals(host))
+                .findFirst()
+                .map(Handover::successor)
+                .flatMap(this::node)
+                .filter(node -> node.stage() != Stage.LEAVING);
     }
 
     /** Returns the provider version that the given node should currently run. */

@@ -49,11 +49,54 @@ public sealed interface ClusterChange {
         }
     }
 
-    /** Removes a node, even one that is permanently offline. The host returns to Ready and stays linked. */
-    record Remove(HostId node) implements ClusterChange {}
+    /**
+     * A change that takes a host out of the cluster.
+     *
+     * @since 4.0
+     */
+    sealed interface Departure extends ClusterChange {
+        /** Returns the host that leaves. */
+        HostId node();
 
-    /** Moves a node's role to another host. The replaced host returns to Ready. */
-    record Replace(HostId node, HostId by) implements ClusterChange {}
+        /**
+         * Returns whether the host was stolen. If so, it is unlinked at once and never contacted, its data is restored
+         * from copies, and the keys are rotated. Otherwise, it returns to Ready and stays linked.
+         */
+        boolean stolen();
+
+        /** Returns the host that takes its place, if any. */
+        default Optional<HostId> successor() {
+            return Optional.empty();
+        }
+    }
+
+    /** Removes a node, even one that is permanently offline. A stolen host need not be a node any more. */
+    record Remove(HostId node, boolean stolen) implements Departure {
+        /** Removes a node that was not stolen. */
+        public Remove(HostId node) {
+            this(node, false);
+        }
+    }
+
+    /** Moves a node's role and data to another host. The data of an unreachable node is restored from copies. */
+    record Replace(HostId node, HostId by, boolean stolen) implements Departure {
+        /** Replaces a node that was not stolen. */
+        public Replace(HostId node, HostId by) {
+            this(node, by, false);
+        }
+
+        @Override
+        public Optional<HostId> successor() {
+            return Optional.of(by);
+        }
+    }
+
+    /**
+     * Replaces the cluster secret, and with it the {@linkplain RoleDriver#planKeyRotation driver's keys}.
+     *
+     * @since 4.0
+     */
+    record RotateKeys() implements ClusterChange {}
 
     /**
      * Upgrades the nodes to another version, one at a time. The nodes keep their data.

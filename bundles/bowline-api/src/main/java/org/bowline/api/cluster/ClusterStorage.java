@@ -2,6 +2,7 @@ package org.bowline.api.cluster;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
@@ -33,9 +34,37 @@ public interface ClusterStorage {
      * Continues to move the data off a node, which leaves the cluster once this method has returned. The call is
      * repeated every 2 seconds, possibly on another leader, unless the user cancels the removal.
      *
+     * @param successor the node that should get the data if it can
      * @throws IOException while the removal has to wait; users see the message
      */
-    void evacuate(HostId node) throws IOException;
+    void evacuate(HostId node, Optional<HostId> successor) throws IOException;
+
+    /**
+     * A planned restore of a lost host's data.
+     *
+     * @param plan says which writes are lost
+     * @param copies the time of the copy that the plan names, by the id of each volume that can be restored
+     */
+    record Rescue(Plan plan, Map<String, Instant> copies) {
+        public Rescue {
+            copies = Map.copyOf(copies);
+        }
+    }
+
+    /**
+     * Describes what {@link #rescue} would do. Must work while the cluster is down, must not contact the host or count
+     * on its copies, and must not refuse.
+     */
+    Rescue planRescue(HostId host, Optional<HostId> successor) throws IOException;
+
+    /**
+     * Continues to restore the data of a host that has left the cluster. The call is repeated like {@link #evacuate}.
+     *
+     * @param successor the node that should get the data if it can
+     * @param copies see {@link Rescue#copies}. No other volume and no older copy may be restored
+     * @throws IOException until all of these volumes are on other hosts; users see the message
+     */
+    void rescue(HostId host, Optional<HostId> successor, Map<String, Instant> copies) throws IOException;
 
     /** Describes the removal of a node without an evacuation. Must work while the cluster is down. */
     Plan planLoss(HostId node) throws IOException;

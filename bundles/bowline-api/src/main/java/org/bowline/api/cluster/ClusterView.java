@@ -57,6 +57,8 @@ public record ClusterView(
      * @param parameterDefinitions the driver's parameters; empty while the driver is unavailable on this host
      * @param hasCredentials whether the driver offers {@linkplain Clusters#credentials credentials}
      * @param health the driver's assessment; empty if it has none, or no reachable node reports it
+     * @param pending what the current change still has to do apart from adding and removing nodes, one sentence each
+     * @param afterTheft what users have to do themselves because hosts of this cluster were stolen
      */
     public record Details(
             String id,
@@ -73,13 +75,17 @@ public record ClusterView(
             Map<String, String> parameters,
             List<ClusterParameter> parameterDefinitions,
             boolean hasCredentials,
-            Optional<ClusterHealth> health) {
+            Optional<ClusterHealth> health,
+            List<String> pending,
+            List<String> afterTheft) {
         private static final int MAX_NAMED_NODES = 3;
 
         public Details {
             nodes = List.copyOf(nodes);
             parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
             parameterDefinitions = List.copyOf(parameterDefinitions);
+            pending = List.copyOf(pending);
+            afterTheft = List.copyOf(afterTheft);
         }
 
         /**
@@ -100,6 +106,7 @@ public record ClusterView(
                             describe(NodeState.AWAY, " is unreachable"),
                             describe(NodeState.FAILED, " has failed"),
                             starting,
+                            describe(NodeState.ROTATING, " still has to replace its keys"),
                             describe(NodeState.RUNNING, " reports a problem"))
                     .flatMap(List::stream)
                     .toList();
@@ -122,7 +129,10 @@ public record ClusterView(
 
         private boolean settled() {
             return state == State.UPGRADE_STOPPED
-                    || (state == State.RUNNING && nodes.stream().noneMatch(node -> node.state() == NodeState.STARTING));
+                    || (state == State.RUNNING
+                            && nodes.stream()
+                                    .noneMatch(node ->
+                                            node.state() == NodeState.STARTING || node.state() == NodeState.ROTATING));
         }
     }
 
@@ -146,6 +156,9 @@ public record ClusterView(
          */
         @JsonProperty("upgrade-stopped")
         UPGRADE_STOPPED,
+        /** The nodes are replacing the cluster's keys. */
+        @JsonProperty("rotating")
+        ROTATING,
         /** The cluster is being deleted, and its hosts are returning to Ready. */
         @JsonProperty("deleting")
         DELETING
@@ -198,6 +211,9 @@ public record ClusterView(
         /** The node is being upgraded to the cluster's version. */
         @JsonProperty("upgrading")
         UPGRADING,
+        /** The node is replacing its keys. */
+        @JsonProperty("rotating")
+        ROTATING,
         /** The node's role is running. */
         @JsonProperty("running")
         RUNNING,

@@ -27,6 +27,15 @@ public interface Clusters {
     /** How long a role stays suspended if the machine does not go down. */
     Duration SUSPENSION = Duration.ofMinutes(5);
 
+    /**
+     * A marker file, relative to the data directory. If a restore creates it, and the driver can rotate its keys, the
+     * host discards the restored cluster secret before its role starts. Unless another node has that secret, the
+     * cluster gets a new one.
+     *
+     * @since 4.0
+     */
+    String DISCARD_SECRET = "cluster/discard-secret";
+
     /** Returns the cluster, its nodes, and the actions that are available on this host. */
     ClusterView view();
 

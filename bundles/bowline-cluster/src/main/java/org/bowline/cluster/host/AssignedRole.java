@@ -19,6 +19,7 @@ import org.bowline.cluster.state.ClusterSlices;
  * @param nodes a hash of the cluster's nodes at the time of the assignment
  * @param restarts the number of requested restarts that this host has performed
  * @param upgrading see {@link RoleReport#upgrading}
+ * @param secret a hash of {@link Cluster#secretHash}
  */
 record AssignedRole(
         String cluster,
@@ -28,7 +29,8 @@ record AssignedRole(
         int version,
         int nodes,
         int restarts,
-        boolean upgrading) {
+        boolean upgrading,
+        int secret) {
 
     static Optional<AssignedRole> read(StateFile file) throws IOException {
         return file.readOrSetAside(bytes -> Json.MAPPER.readValue(bytes, AssignedRole.class));
@@ -49,7 +51,8 @@ record AssignedRole(
                 RoleReport.version(cluster, node.host()),
                 cluster.nodes().stream().map(snapshot::peer).toList().toString().hashCode(),
                 node.restarts(),
-                RoleReport.isUpgrading(cluster, node.host()));
+                RoleReport.isUpgrading(cluster, node.host()),
+                cluster.secretHash().hashCode());
     }
 
     /** Whether the two assignments are equal apart from their revisions. */
@@ -62,7 +65,8 @@ record AssignedRole(
                 other.version,
                 other.nodes,
                 other.restarts,
-                other.upgrading));
+                other.upgrading,
+                other.secret));
     }
 
     /** Whether this assignment is newer than the snapshot. This can happen while the log is replayed at startup. */

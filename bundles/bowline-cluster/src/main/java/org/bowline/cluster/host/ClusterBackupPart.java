@@ -3,6 +3,8 @@ package org.bowline.cluster.host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.bowline.api.cluster.Clusters;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.osgi.service.component.annotations.Component;
@@ -13,6 +15,10 @@ public final class ClusterBackupPart implements BackupPart {
     /** A marker file that tells {@link RoleReconciler} that the host was restored without the role's data. */
     static final String RESTORED = "restored";
 
+    /** See {@link Clusters#DISCARD_SECRET}. */
+    static final String DISCARD_SECRET =
+            Path.of(Clusters.DISCARD_SECRET).getFileName().toString();
+
     @Override
     public String directory() {
         return "cluster";
@@ -20,7 +26,7 @@ public final class ClusterBackupPart implements BackupPart {
 
     @Override
     public boolean includes(String path) {
-        return !path.contains("/") && !path.equals("role") && !path.equals(RESTORED);
+        return !path.contains("/") && !List.of("role", RESTORED, DISCARD_SECRET).contains(path);
     }
 
     @Override

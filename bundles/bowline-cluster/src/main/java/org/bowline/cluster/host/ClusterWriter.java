@@ -10,7 +10,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Stage;
-import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
@@ -26,17 +25,16 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
     /**
      * Commits the change atomically. Blocks and fails in the same way as {@link Group#commit}.
      *
-     * @param leaving the hosts whose roles this change removes
+     * @param others the other changes of the same log entry
      * @return the committed cluster
      */
-    public Cluster commit(
-            Cluster desired, List<PendingRoleRemoval> leaving, List<Precondition> preconditions, Actor actor)
+    public Cluster commit(Cluster desired, List<Change> others, List<Precondition> preconditions, Actor actor)
             throws IOException {
         boolean isNew = desired.secretHash().isEmpty();
         Cluster next = isNew ? desired.withSecret(secrets.create(desired.id())) : desired;
         List<Change> changes = new ArrayList<>();
         changes.add(slices.put(next));
-        leaving.forEach(removal -> changes.add(slices.put(removal)));
+        changes.addAll(others);
         try {
             group.commit(new Commit(changes, preconditions, actor));
         } catch (RefusedException e) {

@@ -207,9 +207,20 @@ public final class RoleReconciler {
             report(now, RoleState.failed(reason, "Remove this host from the cluster, then add it again."));
             return;
         }
+        drive(snapshot, driver, now, before);
+    }
+
+    private void drive(Snapshot snapshot, RoleDriver driver, AssignedRole now, Optional<AssignedRole> before) {
+        Cluster cluster = snapshot.cluster().orElseThrow();
         RoleState next;
+        SecretReport keys = null;
         try {
-            Assignment desired = assignment(snapshot, cluster, secrets.get(cluster));
+            secrets.discardIfRequested(cluster.id(), driver);
+            ClusterSecrets.Lookup found = secrets.get(cluster, host -> holdsSecret(host, cluster));
+            keys = SecretReport.of(cluster, found.status(), "Waiting for the cluster role to run");
+            String secret = found.secret()
+                    .orElseThrow(() -> new IOException("the cluster secret is not available from any other node yet"));
+            Assignment desired = assignment(snapshot, cluster, secret);
             if (before.filter(role -> role.cluster().equals(cluster.id())).isEmpty()) {
                 begin(now, cluster, desired);
             } else if (!before.get().equalsIgnoringRevision(now)) {
@@ -217,11 +228,18 @@ public final class RoleReconciler {
             }
             assignment = Optional.of(desired);
             next = withHealth(driver, driver.reconcile(desired));
+            keys = SecretReport.of(cluster, found.status(), driver.keyRotation().orElse(""));
         } catch (IOException | RuntimeException e) {
             LOG.debug("The cluster role is not running yet", e);
             next = RoleState.failed(String.valueOf(e.getMessage()), "The agent will retry automatically.");
         }
-        report(now, next, driver.clusterHealth());
+        report(now, next, driver.clusterHealth(), keys);
+    }
+
+    private boolean holdsSecret(HostId host, Cluster cluster) {
+        return SecretReport.current(presence.reports().get(host), cluster)
+                .filter(keys -> keys.secret() == SecretReport.Secret.HELD)
+                .isPresent();
     }
 
     /**
@@ -300,14 +318,16 @@ public final class RoleReconciler {
     }
 
     private void report(AssignedRole role, RoleState next) {
-        report(role, next, Optional.empty());
+        report(role, next, Optional.empty(), null);
     }
 
-    private void report(AssignedRole role, RoleState next, Optional<ClusterHealth> health) {
+    private void report(
+            AssignedRole role, RoleState next, Optional<ClusterHealth> health, @Nullable SecretReport keys) {
         ClusterHealthReport.publish(presence, role.cluster(), health);
         presence.publish(
                 RoleReport.KEY,
-                new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading()).bytes());
+                new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading(), keys)
+                        .bytes());
         boolean changed = !state.map(RoleState::state).equals(Optional.of(next.state()));
         state = Optional.of(next);
         if (changed && next.state() == RoleState.State.FAILED) {

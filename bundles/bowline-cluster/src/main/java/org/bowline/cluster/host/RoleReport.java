@@ -25,9 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param restarts the number of requested restarts that the host has started
  * @param upgrading whether the host knew that it was its turn in an upgrade. This distinguishes the report from an
  *     older one for the same version, as happens when an upgrade is rolled back before the host has reported on it
+ * @param keys the state of the node's keys; null if it is not known
  */
 public record RoleReport(
-        String cluster, long left, @Nullable RoleState role, int version, int restarts, boolean upgrading) {
+        String cluster,
+        long left,
+        @Nullable RoleState role,
+        int version,
+        int restarts,
+        boolean upgrading,
+        @Nullable SecretReport keys) {
     /** The presence key. */
     public static final String KEY = "cluster";
 
@@ -35,7 +42,7 @@ public record RoleReport(
 
     /** Returns the report of a host without a role. */
     public static RoleReport idle(long left) {
-        return new RoleReport("", left, null, 0, 0, false);
+        return new RoleReport("", left, null, 0, 0, false, null);
     }
 
     /** Whether the report is for the given cluster and the role is in the given state. */
@@ -90,7 +97,7 @@ public record RoleReport(
     }
 
     private byte[] write(@Nullable RoleState shown) {
-        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts, upgrading));
+        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts, upgrading, keys));
     }
 
     /** Parses a host's report. Returns empty if there is none or this release cannot read it. */

@@ -18,6 +18,7 @@ import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Phase;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.ClusterStorage;
+import org.bowline.api.cluster.Handover;
 import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.group.Change;
@@ -26,6 +27,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.cluster.host.ClusterWriter;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.host.RoleReconciler;
 import org.bowline.cluster.state.ClusterSlices;
@@ -56,6 +58,8 @@ public final class ClusterReconciler {
     private final Presence presence;
     private final RoleDrivers drivers;
     private final ActingHostFailover failover;
+    private final SecretRotator rotator;
+    private final Handovers handovers;
     private final RoleReconciler hostRole;
     private final Duration joinTimeout;
     private final LongSupplier nanos;
@@ -71,16 +75,17 @@ public final class ClusterReconciler {
      * @param nanos a monotonic clock
      */
     public ClusterReconciler(
-            Group group,
-            ClusterSlices slices,
+            ClusterWriter writer,
             Presence presence,
             RoleDrivers drivers,
             ActingHostFailover failover,
             RoleReconciler hostRole,
             Duration joinTimeout,
             LongSupplier nanos) {
-        this.group = group;
-        this.slices = slices;
+        this.group = writer.group();
+        this.slices = writer.slices();
+        this.rotator = new SecretRotator(writer, drivers, hostRole, joinTimeout, nanos);
+        this.handovers = new Handovers(drivers, nanos);
         this.presence = presence;
         this.drivers = drivers;
         this.failover = failover;
@@ -97,7 +102,7 @@ public final class ClusterReconciler {
             failover.forget();
             return ReconcileLoop.IDLE;
         }
-        RoleReports hosts = new RoleReports(snapshot.view().self(), presence.reports());
+        RoleReports hosts = RoleReports.of(snapshot.view(), presence);
         try {
             if (failover.step(snapshot, hosts)) {
                 return Duration.ZERO;
@@ -157,12 +162,25 @@ public final class ClusterReconciler {
             commit(snapshot, slices.put(next));
             return Duration.ZERO;
         }
-        boolean moved = (driver.filter(RoleDriver::joinsInOrder).isPresent()
+        boolean moved = rotator.step(snapshot, hosts)
+                || (driver.filter(RoleDriver::joinsInOrder).isPresent()
                         && requeueTimedOutNode(snapshot, transitions, hosts))
                 || leave(snapshot, transitions.leaving(atOnce), hosts)
-                || join(snapshot, transitions);
-        boolean stable = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED);
+                || join(snapshot, transitions)
+                || handOver(snapshot, cluster);
+        boolean stable = cluster.nodes().stream().allMatch(node -> node.stage() == Stage.JOINED)
+                && cluster.handovers().isEmpty()
+                && !cluster.rotation().unfinished();
         return moved ? Duration.ZERO : stable ? RETRY_DELAY : POLL_INTERVAL;
+    }
+
+    private boolean handOver(Snapshot snapshot, Cluster cluster) throws IOException {
+        List<Handover> remaining = handovers.advance(snapshot);
+        if (remaining.equals(cluster.handovers())) {
+            return false;
+        }
+        commit(snapshot, slices.put(cluster.withHandovers(remaining)));
+        return true;
     }
 
     /** Removes the cluster from the replicated state once this host is the only voter. */
@@ -203,9 +221,7 @@ public final class ClusterReconciler {
         notBefore.put(node.host(), nanos.getAsLong() + RETRY_DELAY.toNanos());
         String reason = "The node did not start within " + joinTimeout.toSeconds() + " s";
         replace(snapshot, node, node.withStage(Stage.WAITING, reason));
-        LOG.warn(
-                "Node {} did not start in time; it will be retried later",
-                snapshot.view().name(node.host()));
+        LOG.warn("Node {} did not start in time; it will be retried later", snapshot.name(node.host()));
     }
 
     private boolean join(Snapshot snapshot, ClusterTransitions transitions) throws IOException {
@@ -242,7 +258,8 @@ public final class ClusterReconciler {
                         + snapshot.view().name(snapshot.view().self())));
         try {
             driver(snapshot).checkExpel(require(snapshot, hostRole.assignment()), snapshot.peer(node));
-            storage.evacuate(node.host());
+            Optional<Node> successor = snapshot.cluster().orElseThrow().successorOf(node.host());
+            storage.evacuate(node.host(), successor.map(Node::host));
         } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
         }
@@ -265,7 +282,7 @@ public final class ClusterReconciler {
             changes.add(slices.put(new PendingRoleRemoval(node.host(), cluster.id(), cluster.name())));
         }
         commit(snapshot, changes.toArray(Change[]::new));
-        LOG.info("{} has left cluster {}", snapshot.view().name(node.host()), cluster.name());
+        LOG.info("{} has left cluster {}", snapshot.name(node.host()), cluster.name());
     }
 
     /** Removes the node from the workload, using this host's driver. */
@@ -318,9 +335,9 @@ public final class ClusterReconciler {
             return false;
         }
         if (leaving) {
-            LOG.info("Node {} cannot leave yet: {}", snapshot.view().name(node.host()), reason);
+            LOG.info("Node {} cannot leave yet: {}", snapshot.name(node.host()), reason);
         } else {
-            LOG.warn("Cannot add node {}; will retry: {}", snapshot.view().name(node.host()), reason);
+            LOG.warn("Cannot add node {}; will retry: {}", snapshot.name(node.host()), reason);
         }
         replace(snapshot, node, node.withStage(node.stage(), reason));
         return true;

@@ -12,9 +12,11 @@ import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Checks whether a cluster change is allowed, based on a single snapshot. Never blocks. */
@@ -22,9 +24,11 @@ public final class ClusterChangeChecks {
     private final Snapshot snapshot;
     private final GroupView view;
     private final Map<HostId, HostRow> rows;
+    private final RoleReports reports;
 
     /** @param rows the table of linked hosts */
-    public ClusterChangeChecks(Snapshot snapshot, List<HostRow> rows) {
+    public ClusterChangeChecks(Snapshot snapshot, List<HostRow> rows, RoleReports reports) {
+        this.reports = reports;
         this.snapshot = snapshot;
         this.view = snapshot.view();
         this.rows = rows.stream().collect(Collectors.toMap(HostRow::id, Function.identity()));
@@ -174,6 +178,13 @@ public final class ClusterChangeChecks {
                         Refusal.CONTROL_PLANE_LOST,
                         "Removing " + view.name(host) + " would leave no quorum. Unreachable control-plane nodes: "
                                 + String.join(", ", lost));
+    }
+
+    /** Whether a reachable node has yet to carry out its latest assignment. */
+    boolean isStarting(Cluster cluster, Node node) {
+        RoleState.State state =
+                reports.role(cluster, node).map(RoleState::state).orElse(RoleState.State.STARTING);
+        return reachable(node.host()) && state == RoleState.State.STARTING;
     }
 
     boolean reachable(HostId host) {

@@ -23,6 +23,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.Placement;
 import org.bowline.api.cluster.RoleDriver;
+import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.cluster.UpgradeProgress;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
@@ -41,16 +42,6 @@ import org.bowline.cluster.state.RollingUpgrade;
  * to a provider, the planner reads it and runs preflight checks on the affected hosts.
  */
 public final class ClusterChangePlanner {
-    /**
-     * A planned change.
-     *
-     * @param plan the description shown to the user
-     * @param next the desired cluster after the change; empty if a requirement is not met
-     * @param leaving the hosts whose roles the change removes
-     * @param preconditions the state that the plan is based on, which must be unchanged at commit time
-     */
-    public record Draft(
-            Plan plan, Optional<Cluster> next, List<PendingRoleRemoval> leaving, List<Precondition> preconditions) {}
 
     private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
@@ -58,7 +49,6 @@ public final class ClusterChangePlanner {
     private final GroupView view;
     private final ClusterChangeChecks checks;
     private final PlanTexts texts;
-    private final StoragePlans storage;
     private final NodeQueries queries;
     private final Catalog catalog;
     private final Supplier<String> ids;
@@ -68,6 +58,7 @@ public final class ClusterChangePlanner {
     private final List<Precondition> preconditions = new ArrayList<>();
     private String planTitle = "";
     private Plan data = StoragePlans.NONE;
+    private Optional<StolenHost> stolen = Optional.empty();
     private boolean rollsBack;
     private boolean workersFirst;
 
@@ -89,7 +80,6 @@ public final class ClusterChangePlanner {
         this.view = snapshot.view();
         this.checks = checks;
         this.texts = new PlanTexts(snapshot, checks, queries.drivers());
-        this.storage = new StoragePlans(queries.drivers(), checks);
         this.inCatalog = inCatalog;
         this.queries = queries;
         this.catalog = catalog;
@@ -98,9 +88,6 @@ public final class ClusterChangePlanner {
 
     public Draft draft(ClusterChange change) throws IOException {
         planTitle = texts.title(change);
-        if (snapshot.cluster().isPresent()) {
-            data = storage.plan(snapshot.cluster().get(), change);
-        }
         if (change instanceof ClusterChange.Create create) {
             return create(create);
         }
@@ -115,6 +102,11 @@ public final class ClusterChangePlanner {
             return refused();
         }
         Cluster cluster = snapshot.cluster().get();
+        addMissing("", KeyPlans.conflict(cluster, change));
+        if (change instanceof ClusterChange.RotateKeys) {
+            data = new KeyPlans(snapshot, checks, queries.drivers()).rotation(cluster);
+            return draft(cluster.withRotation(cluster.rotation().request()), List.of(), PlanTexts.Texts.NONE);
+        }
         if (change instanceof ClusterChange.Add add) {
             List<Node> joining = nodes(add.nodes());
             Cluster next = NodeLists.with(cluster, joining);
@@ -132,9 +124,7 @@ public final class ClusterChangePlanner {
         if (change instanceof ClusterChange.Restart restart) {
             return restart(cluster, restart.node());
         }
-        return change instanceof ClusterChange.Replace replace
-                ? replace(cluster, replace)
-                : remove(cluster, ((ClusterChange.Remove) change).node());
+        return depart(cluster, (ClusterChange.Departure) change);
     }
 
     private Draft create(ClusterChange.Create change) throws IOException {
@@ -317,32 +307,29 @@ public final class ClusterChangePlanner {
         return draft(cluster.with(cluster.phase(), nodes), List.of(), texts.restart(host));
     }
 
-    private Draft remove(Cluster cluster, HostId host) {
-        addMissing(view.name(host), checks.toRemove(host));
-        Cluster next = NodeLists.without(cluster, host, storage.evacuates(cluster, host));
-        return draft(next, List.of(), texts.remove(next, host));
-    }
-
-    private Draft replace(Cluster cluster, ClusterChange.Replace change) throws IOException {
-        HostId host = change.node();
-        Optional<Node> old = cluster.node(host);
-        if (old.isEmpty()) {
-            addMissing(view.name(host), checks.toRemove(host));
-            return refused();
+    private Draft depart(Cluster cluster, ClusterChange.Departure change) throws IOException {
+        DeparturePlanner planner = new DeparturePlanner(snapshot, checks, queries.drivers());
+        addMissing(snapshot.name(change.node()), planner.obstacle(change));
+        DeparturePlanner.Result result = planner.plan(cluster, change);
+        data = result.plan();
+        stolen = result.stolen();
+        Optional<Node> old = cluster.node(change.node());
+        if (change.successor().isEmpty() || old.isEmpty()) {
+            return draft(result.next(), List.of(), texts.remove(result.next(), change));
         }
-        addMissing(view.name(host), checks.toReplace(old.get()));
-        List<Node> joining = nodes(Map.of(change.by(), old.get().role()));
-        Cluster next = NodeLists.with(NodeLists.without(cluster, host, storage.evacuates(cluster, host)), joining);
+        List<Node> joining = nodes(Map.of(change.successor().get(), old.get().role()));
+        Cluster next = NodeLists.with(result.next(), joining);
         return draft(
-                next, List.of(), texts.add(next, joining, check(next, joining)).and(texts.remove(next, host)));
+                next, List.of(), texts.add(next, joining, check(next, joining)).and(texts.remove(next, change)));
     }
 
-    private Draft delete() {
+    private Draft delete() throws IOException {
         addMissing("", checks.toDelete());
         if (snapshot.cluster().isEmpty()) {
             return refused();
         }
         Cluster next = snapshot.cluster().get().deletedBy(view.self());
+        data = new StoragePlans(queries.drivers(), checks).deletion(next);
         List<PendingRoleRemoval> leaving = next.nodes().stream()
                 .filter(NodeLists::mayRun)
                 .filter(node -> !snapshot.leaving().containsKey(node.host()))
@@ -374,7 +361,8 @@ public final class ClusterChangePlanner {
         warnings.forEach(plan::warning);
         texts.basis(next).forEach(plan::basedOn);
         Plan all = plan.include(data).build();
-        return new Draft(all, all.missing().isEmpty() ? Optional.of(next) : Optional.empty(), leaving, preconditions);
+        return new Draft(
+                all, all.missing().isEmpty() ? Optional.of(next) : Optional.empty(), leaving, stolen, preconditions);
     }
 
     private Plan.Builder newPlan() {
@@ -384,7 +372,7 @@ public final class ClusterChangePlanner {
     }
 
     private Draft refused() {
-        return new Draft(newPlan().build(), Optional.empty(), List.of(), List.of());
+        return new Draft(newPlan().build(), Optional.empty(), List.of(), Optional.empty(), List.of());
     }
 
     private void addMissing(String host, Refusal refusal, String detail) {

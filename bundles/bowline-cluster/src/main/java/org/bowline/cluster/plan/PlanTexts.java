@@ -26,13 +26,15 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
 
     /** What changes, what stays the same, and any warnings. */
     record Texts(List<Change> changes, List<String> stays, List<String> warnings) {
+        static final Texts NONE = new Texts(List.of(), List.of(), List.of());
+
         Texts and(Texts other) {
             return new Texts(join(changes, other.changes), other.stays, join(other.warnings, warnings));
         }
     }
 
     private String name(HostId host) {
-        return snapshot.view().name(host);
+        return snapshot.name(host);
     }
 
     private static <T> List<T> join(List<T> one, List<T> other) {
@@ -43,7 +45,12 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         if (change instanceof ClusterChange.Create create) {
             return "Create the cluster " + create.name();
         }
-        String verb = change instanceof ClusterChange.Delete ? "Delete" : "Change";
+        String verb = "Change";
+        if (change instanceof ClusterChange.Delete) {
+            verb = "Delete";
+        } else if (change instanceof ClusterChange.RotateKeys) {
+            verb = "Rotate the keys of";
+        }
         return verb + " the cluster"
                 + snapshot.cluster().map(cluster -> " " + cluster.name()).orElse("");
     }
@@ -127,7 +134,11 @@ public record PlanTexts(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
                 .toList();
     }
 
-    Texts remove(Cluster next, HostId host) {
+    Texts remove(Cluster next, ClusterChange.Departure change) {
+        if (change.stolen()) { // KeyPlans describes the rest
+            return new Texts(List.of(), List.of(), warnings(next));
+        }
+        HostId host = change.node();
         String name = name(host);
         String what = checks.reachable(host)
                 ? "goes back to Ready; " + cleanup(next)

@@ -28,7 +28,6 @@ import org.bowline.base.trust.Publishers;
 import org.bowline.base.trust.SignedArchive;
 import org.bowline.base.trust.TrustRule;
 import org.bowline.base.trust.Verification;
-import org.bowline.cluster.plan.ClusterChangePlanner.Draft;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;

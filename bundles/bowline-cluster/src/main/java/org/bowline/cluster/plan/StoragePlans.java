@@ -1,6 +1,7 @@
 package org.bowline.cluster.plan;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -31,21 +32,28 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
         return working && checks.reachable(host) && mayHaveStorage(cluster);
     }
 
-    Plan plan(Cluster cluster, ClusterChange change) throws IOException {
+    Plan deletion(Cluster cluster) throws IOException {
         if (!mayHaveStorage(cluster)) {
             return NONE;
         }
-        if (change instanceof ClusterChange.Remove remove) {
-            return removal(cluster, remove.node(), Optional.empty());
+        Optional<ClusterStorage> storage = drivers.storage(cluster);
+        return storage.isPresent() ? storage.get().planDeletion() : unknown();
+    }
+
+    /** An unreachable host that is merely removed keeps its data, because it may be added again. */
+    ClusterStorage.Rescue departure(Cluster cluster, ClusterChange.Departure change, Optional<HostId> successor)
+            throws IOException {
+        if (!mayHaveStorage(cluster)) {
+            return new ClusterStorage.Rescue(NONE, Map.of());
         }
-        if (change instanceof ClusterChange.Replace replace) {
-            return removal(cluster, replace.node(), Optional.of(replace.by()));
+        boolean restores = change.stolen() || (successor.isPresent() && !checks.reachable(change.node()));
+        if (!restores) {
+            return new ClusterStorage.Rescue(removal(cluster, change.node(), successor), Map.of());
         }
-        if (change instanceof ClusterChange.Delete) {
-            Optional<ClusterStorage> storage = drivers.storage(cluster);
-            return storage.isPresent() ? storage.get().planDeletion() : unknown();
-        }
-        return NONE;
+        Optional<ClusterStorage> storage = drivers.storage(cluster);
+        return storage.isPresent()
+                ? storage.get().planRescue(change.node(), successor)
+                : new ClusterStorage.Rescue(unknown(), Map.of());
     }
 
     private Plan removal(Cluster cluster, HostId host, Optional<HostId> successor) throws IOException {
@@ -64,7 +72,7 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
     private static Plan unknown() {
         return Plan.titled("")
                 .change("Any volumes", "stay on their hosts, and are not erased")
-                .warning(RoleDrivers.NO_STORAGE + ", so no volume is listed here, moved or snapshotted")
+                .warning(RoleDrivers.NO_STORAGE + ", so no volume is listed here, moved, restored or snapshotted")
                 .build();
     }
 }

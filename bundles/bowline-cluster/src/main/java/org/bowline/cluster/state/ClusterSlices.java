@@ -1,11 +1,13 @@
 package org.bowline.cluster.state;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.PendingRoleRemoval;
+import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Change;
@@ -18,14 +20,15 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.json.IgnoredJson;
 
 /**
- * Provides access to the slices that this module owns: the cluster and the pending role removals. Thread-safe and
- * non-blocking.
+ * Provides access to the slices that this module owns: the cluster, the pending role removals and the stolen hosts.
+ * Thread-safe and non-blocking.
  */
 public final class ClusterSlices {
 
     private final Group group;
     private final Slice<Cluster> clusters;
     private final Slice<PendingRoleRemoval> removals;
+    private final Slice<StolenHost> thefts;
     private final Slice<IgnoredJson> contents;
 
     public ClusterSlices(Group group) {
@@ -33,6 +36,7 @@ public final class ClusterSlices {
         this.clusters = group.slice(Cluster.SLICE, Cluster.class);
         this.removals = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
 
+        this.thefts = group.slice(StolenHost.SLICE, StolenHost.class);
         this.contents = group.slice(CatalogItem.SLICE, IgnoredJson.class);
     }
 
@@ -42,12 +46,31 @@ public final class ClusterSlices {
     }
 
     /**
-     * A consistent snapshot of the group and both slices.
+     * A consistent snapshot of the group and these slices.
      *
      * @param leaving the pending role removals, by host
      */
     public record Snapshot(
-            GroupView view, Optional<Entry<Cluster>> entry, Map<HostId, Entry<PendingRoleRemoval>> leaving) {
+            GroupView view,
+            Optional<Entry<Cluster>> entry,
+            Map<HostId, Entry<PendingRoleRemoval>> leaving,
+            List<StolenHost> stolen) {
+        public boolean isStolen(HostId host) {
+            return stolen.stream().anyMatch(one -> one.host().equals(host));
+        }
+
+        /** Returns the name of a host, even if it was unlinked before it had left the cluster. */
+        public String name(HostId host) {
+            return view.member(host)
+                    .map(member -> member.facts().name())
+                    .or(() -> stolen.stream()
+                            .filter(one -> one.host().equals(host))
+                            .map(StolenHost::name)
+                            .findFirst())
+                    .or(() -> node(host).map(Cluster.Node::name))
+                    .orElse(host.value());
+        }
+
         public Optional<Cluster> cluster() {
             return entry.map(Entry::value);
         }
@@ -89,9 +112,11 @@ public final class ClusterSlices {
             GroupView before = group.view();
             Optional<Entry<Cluster>> cluster = clusters.get(Cluster.KEY);
             Map<HostId, Entry<PendingRoleRemoval>> leaving = leaving();
+            List<StolenHost> stolen =
+                    thefts.all().values().stream().map(Entry::value).toList();
             GroupView after = group.view();
             if (before.id().equals(after.id()) && before.revision() == after.revision()) {
-                return new Snapshot(after, cluster, leaving);
+                return new Snapshot(after, cluster, leaving, stolen);
             }
         }
     }
@@ -120,6 +145,12 @@ public final class ClusterSlices {
 
     public Change put(PendingRoleRemoval removal) {
         return removals.put(removal.host().value(), removal);
+    }
+
+    /** Returns the changes that end all trust in a host. */
+    public List<Change> unlink(StolenHost stolen) {
+        return List.of(
+                new Change.Expel(stolen.host(), 0), thefts.put(stolen.host().value(), stolen));
     }
 
     public Change removed(HostId host) {

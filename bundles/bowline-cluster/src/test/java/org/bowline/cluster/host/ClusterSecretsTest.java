@@ -101,7 +101,7 @@ class ClusterSecretsTest {
 
     @Test
     void neverAcceptsAWrongSecretFromAFuzzedResponse() throws IOException {
-        String right = secrets(new byte[0]).get(cluster);
+        String right = secrets(new byte[0]).get(cluster, host -> true).secret().orElseThrow();
         byte[] valid = frame("R\"" + right + "\"");
         assertThat(secrets(valid).fetch(node, cluster)).contains(right);
 
@@ -116,7 +116,15 @@ class ClusterSecretsTest {
 
     @Test
     void survivesFuzzedRoleReports() {
-        byte[] report = new RoleReport(ID, 7, RoleState.running(Map.of("address", "192.0.2.1")), 0, 0, false).bytes();
+        byte[] report = new RoleReport(
+                        ID,
+                        7,
+                        RoleState.running(Map.of("address", "192.0.2.1")),
+                        0,
+                        0,
+                        false,
+                        SecretReport.of(cluster, SecretReport.Secret.HELD, "Restarting"))
+                .bytes();
 
         Fuzz.feed(
                 json -> RoleReport.of(new PresenceReport("boot", Map.of(RoleReport.KEY, json), Duration.ZERO, true)),

@@ -312,12 +312,16 @@ final class ActiveNode implements PathChecks.Source {
 
     /** Drains another node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
     void expel(Peer leaving, NodeRemoval removal) throws IOException {
-        if (!network.lost().contains(leaving)) {
+        boolean linked = group.view().member(leaving.host()).isPresent(); // a stolen host is never waited for
+        if (linked && !network.lost().contains(leaving)) {
             removal.drain(leaving, node.connection().client());
         }
         NodeRemoval.removeForgottenMembers(node.etcd(), hosts());
         node.etcd().remove(spec.etcdPeerUrl(leaving));
         removal.unregister(leaving, node.connection().client());
+        if (!linked) {
+            removal.deletePods(leaving, node.connection().client());
+        }
     }
 
     PathChecks checks() {

@@ -152,6 +152,17 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
+    void aNodeCanBeReplacedAsStolen() throws Exception {
+        open("cluster-free");
+        browser.press("Actions for edge-4-warehouse");
+        browser.press("Replace");
+
+        browser.mark("The host was stolen");
+
+        browser.see("edge-4-warehouse will be unlinked");
+    }
+
+    @Test
     void nodesAreAddedOnceAHostHasARole() throws Exception {
         open("cluster-free");
 

@@ -226,11 +226,8 @@ public final class LinkServer {
             HostFacts own = services.host().facts();
             List<Check> checks = new ArrayList<>(LinkRules.checks(own, hello.facts()));
             Optional<Reason> use = admission.use(peer, hello.facts().name());
-            checks.add(LinkRules.check(
-                    "No role in this group's cluster",
-                    use.map(Reason::detail).orElse("none"),
-                    use.isEmpty(),
-                    Refusal.IN_USE));
+            checks.add(new Check(
+                    "No role in this group's cluster", use.map(Reason::detail).orElse("none"), use));
             checks.add(checkUniqueKey(view));
             checks.add(connectBack());
             byte[] nonce = new byte[32];

@@ -12,7 +12,9 @@ import java.util.function.Supplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.Attempt;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
@@ -34,6 +36,11 @@ import org.slf4j.LoggerFactory;
 /** Adds hosts to the group and removes them. Each change is a single commit, guarded by preconditions. */
 public final class MemberAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(MemberAdmission.class);
+    private static final RefusalType STOLEN = RefusalType.of(
+            "host-stolen",
+            409,
+            "The host was removed as stolen",
+            "Erase its disk and install it again, so that it gets a new key.");
 
     private final Group group;
     private final ClusterUsage usage;
@@ -63,7 +70,7 @@ public final class MemberAdmission {
             Attempt<Optional<Commit>> tokenUse)
             throws IOException {
         Member member = new Member(host, Base64.getEncoder().encodeToString(key), described, 0);
-        Attempt.retryOnConflict(() -> commitAdmission(member, tokenUse.run()));
+        Attempt.retryOnConflict(() -> commitAdmission(member, tokenUse));
         Invitation invitation = group.invitation(host);
         try {
             accept(host, offers);
@@ -78,16 +85,21 @@ public final class MemberAdmission {
     }
 
     /**
-     * Refuses a host that still has a cluster role from an earlier link, because relinking would invalidate the role.
+     * Refuses a stolen host, and one that still has a cluster role from an earlier link, because relinking would
+     * invalidate the role.
      */
     Optional<Reason> use(HostId host, String name) {
+        if (group.slice(StolenHost.SLICE, StolenHost.class).get(host.value()).isPresent()) {
+            return Optional.of(new Reason(STOLEN, "The group no longer accepts the key of " + name));
+        }
         return usage.role(host).flatMap(role -> usage.inUse(host, name));
     }
 
-    private long commitAdmission(Member member, Optional<Commit> tokenUse) throws IOException {
+    private long commitAdmission(Member member, Attempt<Optional<Commit>> token) throws IOException {
         HostId self = group.view().self();
         String leader = PairingSliceValue.leader(self);
-        Precondition cluster = usage.unchanged();
+        Precondition cluster = usage.unchanged(); // read first, because a theft changes it and revokes the token
+        Optional<Commit> tokenUse = token.run();
         RefusedException.throwIf(use(member.id(), member.facts().name()));
         Entry<PairingSliceValue> leading = facts.get(leader)
                 .filter(fact -> usage.leaders().orElse(Set.of(self)).contains(self))

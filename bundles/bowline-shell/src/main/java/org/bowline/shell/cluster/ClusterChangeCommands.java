@@ -31,6 +31,9 @@ import org.bowline.spi.shell.UsageException;
 
 /** The commands that change the group's cluster. Each shows its plan and then asks for confirmation. */
 public final class ClusterChangeCommands {
+    private static final String STOLEN =
+            "Unlinks the host at once, restores its volumes from snapshots, and rotates the keys. For admins only.";
+
     private ClusterChangeCommands() {}
 
     /** The base class of the commands that change the cluster. */
@@ -42,7 +45,7 @@ public final class ClusterChangeCommands {
             Clusters.Guard allowed = view -> ClusterRoles.require(role(), change, view);
             allowed.check(clusters.view());
             Plan plan = clusters.plan(change, out.actor());
-            return carryOut(
+            int exitCode = carryOut(
                     out,
                     plan,
                     question,
@@ -52,6 +55,13 @@ public final class ClusterChangeCommands {
                         return startedMessage + " Follow its progress with cluster:status.";
                     },
                     new ClusterFollower(out, services(), this::hostNames)::follow);
+            if (change instanceof ClusterChange.Departure departure && departure.stolen() && !isDryRun()) {
+                services()
+                        .find(Clusters.class)
+                        .flatMap(current -> current.view().cluster())
+                        .ifPresent(cluster -> cluster.afterTheft().forEach(step -> out.warn(step + ".")));
+            }
+            return exitCode;
         }
     }
 
@@ -220,14 +230,17 @@ public final class ClusterChangeCommands {
     @Command(
             scope = "cluster",
             name = "remove",
-            description = "Removes a node from the cluster. The host stays linked.")
+            description = "Removes a node from the cluster. The host stays linked, unless it was stolen.")
     public static final class RemoveNodeCommand extends OneNodeCommand {
+        @Option(name = "--stolen", description = STOLEN)
+        boolean stolen;
+
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostRow host = node();
             return submit(
                     out,
-                    new ClusterChange.Remove(host.id()),
+                    new ClusterChange.Remove(host.id(), stolen),
                     "Remove " + host.name() + " from the cluster?",
                     "Removing " + host.name() + " from the cluster.");
         }
@@ -236,7 +249,10 @@ public final class ClusterChangeCommands {
     /** {@code cluster:replace}: transfers a node's role to another host. */
     @Service
     @RequiresRole(Role.OPERATOR)
-    @Command(scope = "cluster", name = "replace", description = "Replaces a node with another linked host.")
+    @Command(
+            scope = "cluster",
+            name = "replace",
+            description = "Replaces a node with another linked host, which takes its role and its volumes.")
     public static final class ReplaceNodeCommand extends ClusterChangeCommand {
         @Argument(name = "host", description = "The name, address or id of the node to replace.", multiValued = true)
         @Completion(Completers.NodeName.class)
@@ -245,6 +261,9 @@ public final class ClusterChangeCommands {
         @Option(name = "--by", description = "The host that replaces the node.", valueToShowInHelp = "")
         @Completion(Completers.FreeHostNames.class)
         String by = "";
+
+        @Option(name = "--stolen", description = STOLEN)
+        boolean stolen;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
@@ -255,7 +274,7 @@ public final class ClusterChangeCommands {
             HostRow next = hosts().resolve(by);
             return submit(
                     out,
-                    new ClusterChange.Replace(old.id(), next.id()),
+                    new ClusterChange.Replace(old.id(), next.id(), stolen),
                     "Replace " + old.name() + " with " + next.name() + "?",
                     "Replacing " + old.name() + " with " + next.name() + ".");
         }
@@ -298,6 +317,17 @@ public final class ClusterChangeCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             return submit(out, new ClusterChange.Rollback(), "Roll the cluster back?", "The rollback has started.");
+        }
+    }
+
+    /** {@code cluster:rotate-keys}: replaces the cluster secret and the keys that depend on it. */
+    @Service
+    @RequiresRole(Role.ADMIN)
+    @Command(scope = "cluster", name = "rotate-keys", description = "Replaces all keys of the running cluster.")
+    public static final class RotateKeysCommand extends ClusterChangeCommand {
+        @Override
+        protected int run(CommandOutput out) throws Exception {
+            return submit(out, new ClusterChange.RotateKeys(), "Rotate the keys?", "The rotation has started.");
         }
     }
 

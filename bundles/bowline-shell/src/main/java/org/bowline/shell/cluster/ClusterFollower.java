@@ -87,6 +87,9 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
                         node.name(),
                         state(node),
                         node.reason().isEmpty() ? "" : ": " + node.reason()));
+        view.cluster().stream()
+                .flatMap(cluster -> cluster.pending().stream())
+                .forEach(work -> out.progressOf(work, "  %s", work));
     }
 
     /** Returns the exit code for this view: 9 if a node is unreachable, has failed or reports a problem. */
@@ -105,7 +108,7 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
 
     private static boolean isChanging(Node node) {
         return switch (node.state()) {
-            case WAITING, JOINING, STARTING, UPGRADING, LEAVING -> true;
+            case WAITING, JOINING, STARTING, UPGRADING, ROTATING, LEAVING -> true;
             case RUNNING, FAILED, AWAY -> false;
         };
     }

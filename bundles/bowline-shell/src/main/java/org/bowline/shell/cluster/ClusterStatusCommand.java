@@ -112,6 +112,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         if (cluster.state() == ClusterView.State.UPGRADE_STOPPED) {
             out.line(ClusterFollower.STOPPED);
         }
+        cluster.pending().forEach(work -> out.line("%s.", work));
         if (!cluster.warning().isEmpty()) {
             out.line(cluster.warning());
         }

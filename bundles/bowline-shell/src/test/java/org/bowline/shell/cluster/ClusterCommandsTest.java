@@ -106,6 +106,19 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void rotationsAndTheftsSubmitTheirChanges() throws Exception {
+        run("cluster:rotate-keys -y");
+        run("cluster:remove beta --stolen -y");
+        run("cluster:replace beta --by gamma --stolen -y");
+
+        assertThat(orders())
+                .containsExactly(
+                        new ClusterChange.RotateKeys(),
+                        new ClusterChange.Remove(FakeClusters.BETA, true),
+                        new ClusterChange.Replace(FakeClusters.BETA, FakeClusters.GAMMA, true));
+    }
+
+    @Test
     void upgradeRollbackAndRestartSubmitTheirChanges() throws Exception {
         clusters.change(PAIR, LOCAL);
 

@@ -15,9 +15,9 @@ import org.bowline.api.identity.HostId;
  * Checks whether a cluster change needs a higher role than its route requires.
  *
  * <p>Every control-plane node is a leader, and an admin on a leader can create admins for the whole group. Changing the
- * set of leaders therefore requires the admin role, and so does changing an advanced parameter. If the cluster runs
- * programs, all other changes except restarts require the deployer role, because they install code, distribute the
- * cluster's secret or erase data.
+ * set of leaders therefore requires the admin role, and so do changing an advanced parameter, rotating the keys and
+ * removing a stolen host. If the cluster runs programs, all other changes except restarts require the deployer role,
+ * because they install code, distribute the cluster's secret or erase data.
  */
 public final class ClusterRoles {
     /** The only driver that starts no programs. */
@@ -27,7 +27,11 @@ public final class ClusterRoles {
 
     /** @throws RefusedException {@code FORBIDDEN} if the role is not allowed to make this change */
     public static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
-        if (changesLeaders(change, view)) {
+        if (change instanceof ClusterChange.Departure departure && departure.stolen()) {
+            require(role, Role.ADMIN, "Removing a stolen host");
+        } else if (change instanceof ClusterChange.RotateKeys) {
+            require(role, Role.ADMIN, "Rotating the keys");
+        } else if (changesLeaders(change, view)) {
             require(role, Role.ADMIN, "Changing which hosts lead the group");
         } else if (changesAdvancedParameters(change, view)) {
             require(role, Role.ADMIN, "Changing an advanced parameter");
@@ -60,11 +64,8 @@ public final class ClusterRoles {
         if (change instanceof ClusterChange.Add add) {
             return controlPlaneSize(add.nodes()) > 0;
         }
-        if (change instanceof ClusterChange.Remove remove) {
-            return leaders.contains(remove.node());
-        }
-        if (change instanceof ClusterChange.Replace replace) {
-            return leaders.contains(replace.node());
+        if (change instanceof ClusterChange.Departure departure) {
+            return leaders.contains(departure.node());
         }
         return change instanceof ClusterChange.Delete && leaders.size() > 1;
     }

@@ -1,14 +1,19 @@
 package org.bowline.volumes.control;
 
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 
 /**
@@ -38,7 +43,7 @@ record DepartureRules(ClusterVolumes cluster) {
         };
     }
 
-    Plan.Builder evacuation(HostId host) {
+    Plan.Builder evacuation(HostId host, Optional<HostId> successor) {
         Plan.Builder plan = newPlan(List.of(host));
         for (Volume volume : currentOn(host)) {
             Optional<String> obstacle = whyNotCopied(volume);
@@ -46,10 +51,60 @@ record DepartureRules(ClusterVolumes cluster) {
                 add(plan, volume, staysOn(host) + ", because " + obstacle.get());
                 warnUnavailable(plan, volume.source());
             } else {
-                add(plan, volume, "first moves to another node without loss, which restarts its pods");
+                add(plan, volume, "first moves to " + target(successor) + " without loss, which restarts its pods");
             }
         }
+        if (!toMove(Set.of(host)).isEmpty()) {
+            warnOtherNode(plan, successor);
+        }
         return plan;
+    }
+
+    /** Plans to restore a host's volumes from the newest snapshots that other hosts have. */
+    ClusterStorage.Rescue rescue(HostId host, Optional<HostId> successor, Instant now) {
+        Plan.Builder plan = newPlan(List.of(host));
+        KeyLossWarning.of(host, cluster.name(host), cluster.snapshots(), cluster.copies())
+                .ifPresent(plan::warning);
+        Map<String, Instant> copies = new HashMap<>();
+        for (Volume volume : currentOn(host)) {
+            Source source = volume.source();
+            Optional<Snapshot> snapshot = newestElsewhere(source);
+            if (snapshot.isPresent()) {
+                add(
+                        plan,
+                        volume,
+                        "is restored on %s from the snapshot %s"
+                                .formatted(target(successor), snapshot.get().name()));
+                new RestoreWarnings(cluster, now, plan).describeLoss(volume, snapshot.get());
+                copies.put(source.volume(), snapshot.get().time());
+            } else {
+                add(plan, volume, "is not restored, because no other reachable host has a snapshot of it");
+                plan.warning(
+                        "Pods that use %s stay down until you restore or reset the volume".formatted(source.claim()));
+            }
+        }
+        if (!copies.isEmpty()) {
+            warnOtherNode(plan, successor);
+        }
+        return new ClusterStorage.Rescue(plan.build(), copies);
+    }
+
+    /** Returns those of the given volumes that are still their claims' current ones. */
+    List<Source> toRestore(HostId host, Set<String> volumes) {
+        return currentOn(host).stream()
+                .map(Volume::source)
+                .filter(source -> volumes.contains(source.volume()))
+                .toList();
+    }
+
+    private String target(Optional<HostId> successor) {
+        return successor.map(cluster::name).orElse("another node");
+    }
+
+    private void warnOtherNode(Plan.Builder plan, Optional<HostId> successor) {
+        successor.ifPresent(host ->
+                plan.warning("If %s has no room for a volume or cannot run its pods, another node takes that volume"
+                        .formatted(cluster.name(host))));
     }
 
     Plan loss(HostId host) {
@@ -134,10 +189,14 @@ record DepartureRules(ClusterVolumes cluster) {
                 .formatted(volume.claim(), cluster.name(volume.host()), newestCopy(volume)));
     }
 
-    private String newestCopy(Source volume) {
+    private Optional<Snapshot> newestElsewhere(Source volume) {
         return cluster.snapshots().ofVolume(volume.volume()).stream()
                 .filter(snapshot -> cluster.copies().isAvailableElsewhere(snapshot))
-                .findFirst()
+                .findFirst();
+    }
+
+    private String newestCopy(Source volume) {
+        return newestElsewhere(volume)
                 .map(snapshot -> "The newest snapshot on another host is from "
                         + snapshot.time().truncatedTo(ChronoUnit.SECONDS))
                 .orElse("No other reachable host has a snapshot of it");

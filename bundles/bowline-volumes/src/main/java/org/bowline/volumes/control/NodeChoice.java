@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.identity.HostId;
@@ -63,11 +64,12 @@ final class NodeChoice {
     }
 
     /** Assesses the allowed nodes until one is suitable. Returns them with the best one first. */
-    List<Candidate> assess(Demand demand, Predicate<Node> allowed) {
+    List<Candidate> assess(Demand demand, Predicate<Node> allowed, Optional<HostId> preferred) {
+        Comparator<Node> preferredFirst = Comparator.comparing(node -> !preferred.equals(Optional.of(node.host())));
         List<Candidate> assessed = new ArrayList<>();
         for (Node node : cluster.available()
                 .filter(allowed)
-                .sorted(preference(demand.volumes().get(0)))
+                .sorted(preferredFirst.thenComparing(preference(demand.volumes().get(0))))
                 .toList()) {
             List<String> obstacles = obstacles(node, demand);
             boolean needsSpace = obstacles.isEmpty() && demand.copied();

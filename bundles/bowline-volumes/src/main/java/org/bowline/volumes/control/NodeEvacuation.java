@@ -3,8 +3,10 @@ package org.bowline.volumes.control;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.RefusedException;
@@ -12,6 +14,7 @@ import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.cluster.StoredObjects;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
 import org.bowline.volumes.state.Snapshot;
@@ -25,12 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the volumes and snapshots off a node before it is removed from the cluster, and describes what happens to those
- * that stay. Thread-safe.
+ * Moves the volumes and snapshots off a node before it is removed from the cluster, restores those of a lost node, and
+ * describes what happens to those that stay. Thread-safe.
  */
 @Component
 public final class NodeEvacuation implements ClusterStorage {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEvacuation.class);
+    private static final String NOT_READY = "node.kubernetes.io/not-ready";
     private static final String LEAVE_BEHIND = "To leave volumes behind, exclude their namespace from snapshots";
 
     private final ClusterReader reader;
@@ -59,7 +63,7 @@ public final class NodeEvacuation implements ClusterStorage {
     public Plan planEvacuation(HostId host, Optional<HostId> successor) throws IOException {
         ClusterVolumes cluster = reader.withoutCluster();
         DepartureRules rules = new DepartureRules(cluster);
-        Plan.Builder plan = rules.evacuation(host);
+        Plan.Builder plan = rules.evacuation(host, successor);
         if (rules.toMove(Set.of(host)).isEmpty()) {
             return plan.build();
         }
@@ -117,7 +121,7 @@ public final class NodeEvacuation implements ClusterStorage {
 
     /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */
     @Override
-    public void evacuate(HostId host) throws IOException {
+    public void evacuate(HostId host, Optional<HostId> successor) throws IOException {
         requireNoJob(host);
         ClusterVolumes cluster = reader.live();
         List<Source> moving = new DepartureRules(cluster).toMove(Set.of(host));
@@ -126,7 +130,8 @@ public final class NodeEvacuation implements ClusterStorage {
         }
         if (!moving.isEmpty()) {
             String namespace = moving.get(0).namespace();
-            startMove(namespace, moving);
+            requireReady(cluster, successor);
+            startMove(namespace, moving, successor);
             throw new IOException("Moving the volumes of " + namespace);
         }
         for (Snapshot snapshot : cluster.snapshots().assignedTo(host)) {
@@ -147,6 +152,53 @@ public final class NodeEvacuation implements ClusterStorage {
         }
     }
 
+    @Override
+    public Rescue planRescue(HostId host, Optional<HostId> successor) throws IOException {
+        return new DepartureRules(reader.withoutCluster()).rescue(host, successor, Instant.now());
+    }
+
+    /** Restores one namespace at a time, so that each plan sees the remaining space. A refused one blocks no other. */
+    @Override
+    public void rescue(HostId host, Optional<HostId> successor, Map<String, Instant> copies) throws IOException {
+        requireNoJob(host);
+        ClusterVolumes cluster = reader.live();
+        List<Source> lost = new DepartureRules(cluster).toRestore(host, copies.keySet());
+        if (lost.isEmpty()) {
+            return;
+        }
+        requireReady(cluster, successor);
+        List<String> problems = new ArrayList<>();
+        for (String namespace : lost.stream().map(Source::namespace).distinct().toList()) {
+            Replacement restore = new Replacement(Job.Type.RESTORE, namespace, lost::contains, "", "");
+            try {
+                replacements.startAutomatically(restore.preferring(successor), copies);
+            } catch (RefusedException e) {
+                problems.add("Cannot restore the volumes of " + namespace + " yet. " + e.detail());
+                continue;
+            }
+            throw new IOException("Restoring the volumes of " + namespace);
+        }
+        throw new IOException(problems.get(0) + ". If this lasts, use volume:restore or volume:reset");
+    }
+
+    /** Kubernetes taints a new node for a moment, which would send the volumes to another one. */
+    private void requireReady(ClusterVolumes cluster, Optional<HostId> successor) throws IOException {
+        if (successor.isEmpty()) {
+            return;
+        }
+        ClusterState state = reader.freshState();
+        boolean ready = cluster.available()
+                .filter(node -> node.host().equals(successor.get()))
+                .flatMap(node -> state.nodes().get(node.name()).stream())
+                .anyMatch(node -> node.getSpec().getTaints().stream()
+                        .noneMatch(taint -> taint.getKey().equals(NOT_READY)));
+        if (!ready) {
+            throw new IOException(
+                    "Waiting for %s to be ready. To use the other nodes instead, remove it from the cluster"
+                            .formatted(cluster.name(successor.get())));
+        }
+    }
+
     private static IOException unreachable(String host) {
         return new IOException(
                 "Waiting for the volumes module on " + host + ". If the host is lost for good, remove the node again");
@@ -160,9 +212,10 @@ public final class NodeEvacuation implements ClusterStorage {
         }
     }
 
-    private void startMove(String namespace, List<Source> volumes) throws IOException {
+    private void startMove(String namespace, List<Source> volumes, Optional<HostId> successor) throws IOException {
         try {
-            replacements.startAutomatically(Job.Type.MOVE, namespace, volumes::contains);
+            Replacement move = new Replacement(Job.Type.MOVE, namespace, volumes::contains, "", "");
+            replacements.startAutomatically(move.preferring(successor), Map.of());
         } catch (RefusedException e) {
             throw new IOException(
                     "Cannot move the volumes of " + namespace + " yet. " + e.detail() + ". " + LEAVE_BEHIND, e);

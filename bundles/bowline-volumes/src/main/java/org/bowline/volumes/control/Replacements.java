@@ -11,8 +11,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
@@ -190,8 +192,13 @@ public final class Replacements {
 
     /** Starts a job that no user has requested, or refuses with the recent failure of the last job of its type. */
     void startAutomatically(Job.Type type, String namespace, Predicate<Source> volumes) throws IOException {
-        List<Run<Job>> failures = jobs.history(namespace).stream()
-                .filter(run -> run.state().type() == type)
+        startAutomatically(new Replacement(type, namespace, volumes, "", ""), Map.of());
+    }
+
+    /** @param confirmed the time of the oldest snapshot that a user has agreed to restore, by volume */
+    void startAutomatically(Replacement request, Map<String, Instant> confirmed) throws IOException {
+        List<Run<Job>> failures = jobs.history(request.namespace()).stream()
+                .filter(run -> run.state().type() == request.type())
                 .takeWhile(run -> run.failed() && !run.state().hasSwitched())
                 .toList();
         if (!failures.isEmpty()) {
@@ -200,10 +207,26 @@ public final class Replacements {
                 throw new RefusedException(SnapshotRefusals.FAILED, progress.failure());
             }
         }
-        Prepared prepared = prepare(new Replacement(type, namespace, volumes, "", ""));
+        Prepared prepared = prepare(request);
+        if (!confirmed.isEmpty()) {
+            requireConfirmed(prepared.job(), confirmed);
+        }
         Approval.ANY.check(prepared.plan());
         originCheck().requireMatch(prepared.job());
         jobs.start(Jobs.newId(), prepared.job(), Actor.SYSTEM);
+    }
+
+    private void requireConfirmed(Job job, Map<String, Instant> confirmed) throws IOException {
+        Set<Long> numbers = job.items().stream().map(Job.Item::snapshot).collect(Collectors.toSet());
+        for (Snapshot snapshot : reader.withoutCluster().snapshots().find(one -> numbers.contains(one.number()))) {
+            if (snapshot.time()
+                    .isBefore(confirmed.getOrDefault(snapshot.source().volume(), Instant.MAX))) {
+                throw new RefusedException(
+                        SnapshotRefusals.NO_COPY,
+                        "The newest available snapshot of %s is %s, which loses more data than was confirmed"
+                                .formatted(snapshot.source().claim(), snapshot.name()));
+            }
+        }
     }
 
     /**

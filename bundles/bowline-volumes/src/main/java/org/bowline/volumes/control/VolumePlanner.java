@@ -331,7 +331,7 @@ final class VolumePlanner {
     private HostId target(Demand demand, Predicate<Node> possible) throws RefusedException {
         Predicate<Node> requested =
                 node -> List.of("", node.name(), node.hostName()).contains(request.node());
-        List<Candidate> candidates = nodes.assess(demand, possible.and(requested));
+        List<Candidate> candidates = nodes.assess(demand, possible.and(requested), request.preferred());
         if (candidates.isEmpty() || !isAcceptable(candidates.get(0), demand.volumes())) {
             String refusal = request.node().isEmpty()
                     ? "No reachable node can"

@@ -49,7 +49,9 @@ class DepartureApiIT extends VolumeScenario {
         SERVER.awaitState(state -> state.claims().get(namespace, "data").isEmpty());
         site.setLeaving(Set.of(b.id));
 
-        assertThatIOException().isThrownBy(() -> evacuation().evacuate(b.id)).withMessageContaining("Moving");
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().evacuate(b.id, Optional.empty()))
+                .withMessageContaining("Moving");
         assertThat(finish()).isEmpty();
 
         Snapshot.Source moved = a.records.get(original.claim()).orElseThrow().source();
@@ -57,7 +59,7 @@ class DepartureApiIT extends VolumeScenario {
         assertThat(rows(moved)).hasContent("first");
         a.startController();
         await().ignoreException(IOException.class)
-                .untilAsserted(() -> evacuation().evacuate(b.id));
+                .untilAsserted(() -> evacuation().evacuate(b.id, Optional.empty()));
     }
 
     @Test
@@ -66,7 +68,7 @@ class DepartureApiIT extends VolumeScenario {
         powerOff(b);
 
         assertThatIOException()
-                .isThrownBy(() -> evacuation().evacuate(b.id))
+                .isThrownBy(() -> evacuation().evacuate(b.id, Optional.empty()))
                 .withMessageContaining("remove the node again");
     }
 
@@ -117,5 +119,48 @@ class DepartureApiIT extends VolumeScenario {
 
         await().until(() -> a.catalog.index().all().size() == 5);
         assertThat(a.catalog.index().all()).allMatch(one -> one.holders().size() == 3);
+    }
+
+    @Test
+    void theSuccessorGetsTheVolumeOfAWorkingNode() throws Exception {
+        site.setLeaving(Set.of(b.id));
+
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().evacuate(b.id, Optional.of(c.id)))
+                .withMessageContaining("Moving");
+
+        assertThat(finish()).isEmpty();
+        assertThat(current().host()).isEqualTo(c.id);
+    }
+
+    @Test
+    void theSuccessorGetsTheLatestSnapshotOfALostNode() throws Exception {
+        snapshot("latest");
+        Files.writeString(rows(original), "lost");
+        powerOff(b);
+        Map<String, Instant> copies =
+                evacuation().planRescue(b.id, Optional.of(c.id)).copies();
+
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().rescue(b.id, Optional.of(c.id), copies))
+                .withMessageContaining("Restoring");
+        assertThat(finish()).isEmpty();
+        evacuation().rescue(b.id, Optional.of(c.id), copies);
+
+        assertThat(current().host()).isEqualTo(c.id);
+        assertThat(rows(current())).hasContent("first");
+        assertThat(a.jobs.history(namespace)).hasSize(1);
+    }
+
+    @Test
+    void aSnapshotThatIsOlderThanTheConfirmedOneIsNotRestored() throws Exception {
+        Map<String, Instant> copies =
+                Map.of(original.volume(), snapshot("older").time().plusSeconds(60));
+        powerOff(b);
+
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().rescue(b.id, Optional.empty(), copies))
+                .withMessageContainingAll("than was confirmed", "volume:restore");
+        assertThat(a.jobs.history(namespace)).isEmpty();
     }
 }

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.volumes.TestCluster.A;
 import static org.bowline.volumes.TestCluster.B;
 
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.plan.Plan;
 import org.bowline.volumes.TestCluster;
 import org.bowline.volumes.control.VolumeIndex.Use;
@@ -27,7 +31,7 @@ class DepartureRulesTest {
         cluster.excluded.add("logs");
 
         assertThat(rules().toMove(Set.of(A))).containsExactly(cluster.data, unused);
-        assertThat(rules().evacuation(A).build().warnings())
+        assertThat(rules().evacuation(A, Optional.empty()).build().warnings())
                 .singleElement()
                 .asString()
                 .contains("logs/data");
@@ -55,5 +59,20 @@ class DepartureRulesTest {
         assertThat(broken.warnings()).hasSize(2).first().asString().contains("shop/other", "edge-b");
         assertThat(broken.refused()).isEmpty();
         assertThat(broken.fingerprint()).isNotEqualTo(healthy.fingerprint());
+    }
+
+    @Test
+    void aRescueIgnoresTheLostHostsOwnCopiesAndNamesWhatIsLost() {
+        Snapshot copied = cluster.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
+        cluster.add(Snapshot.Trigger.SCHEDULED, 5, A);
+        cluster.addVolume("logs/data", A, Use.BOUND);
+
+        ClusterStorage.Rescue rescue = rules().rescue(A, Optional.of(B), Instant.now());
+
+        assertThat(rescue.copies()).isEqualTo(Map.of(cluster.data.volume(), copied.time()));
+        assertThat(rescue.plan().changes()).anyMatch(change -> change.what().contains("restored on edge-b"));
+        assertThat(rescue.plan().warnings())
+                .anyMatch(text -> text.contains("shop/data loses the changes since " + copied.time()))
+                .anyMatch(text -> text.contains("logs/data stay down"));
     }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.api.identity.HostId;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -282,12 +283,14 @@ class InterferenceApiIT extends VolumeScenario {
         await().until(() -> a.catalog.index().all().stream().allMatch(a.catalog.copies()::isAvailable));
         site.set("excluded", namespace);
         NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
-        evacuation.evacuate(b.id);
+        evacuation.evacuate(b.id, Optional.empty());
 
         start(Job.Type.MOVE, "c");
 
-        evacuation.evacuate(a.id);
-        assertThatIOException().isThrownBy(() -> evacuation.evacuate(c.id)).withMessageContaining("operation");
+        evacuation.evacuate(a.id, Optional.empty());
+        assertThatIOException()
+                .isThrownBy(() -> evacuation.evacuate(c.id, Optional.empty()))
+                .withMessageContaining("operation");
     }
 
     @Test

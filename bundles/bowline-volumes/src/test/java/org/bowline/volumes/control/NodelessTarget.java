@@ -197,7 +197,7 @@ final class NodelessTarget implements SafetyTarget {
     private void continueRemoval() {
         for (NodelessHost node : List.copyOf(site.leaving)) {
             try {
-                get(NodeEvacuation.class).evacuate(node.id);
+                get(NodeEvacuation.class).evacuate(node.id, Optional.empty());
                 if (site.leader() != node) {
                     site.removeNodes(List.of(node), site.leader());
                 }

@@ -199,17 +199,21 @@ class SnapshotControllerApiIT extends VolumeScenario {
         site.set("copies", "0");
         a.snapshotter.take(List.of(original), "local", MANUAL, () -> {});
         NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
-        evacuation.evacuate(c.id);
+        evacuation.evacuate(c.id, Optional.empty());
         site.setLeaving(Set.of(b.id));
 
-        assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("Moving");
         assertThatIOException()
-                .isThrownBy(() -> evacuation.evacuate(b.id))
+                .isThrownBy(() -> evacuation.evacuate(b.id, Optional.empty()))
+                .withMessageContaining("Moving");
+        assertThatIOException()
+                .isThrownBy(() -> evacuation.evacuate(b.id, Optional.empty()))
                 .withMessageStartingWith("Waiting for the operation");
         assertThat(finish()).isEmpty();
-        assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("snapshot local");
+        assertThatIOException()
+                .isThrownBy(() -> evacuation.evacuate(b.id, Optional.empty()))
+                .withMessageContaining("snapshot local");
         a.startController();
-        await().ignoreException(IOException.class).untilAsserted(() -> evacuation.evacuate(b.id));
+        await().ignoreException(IOException.class).untilAsserted(() -> evacuation.evacuate(b.id, Optional.empty()));
         assertThat(current().host()).isNotEqualTo(b.id);
     }
 
@@ -217,10 +221,12 @@ class SnapshotControllerApiIT extends VolumeScenario {
     void aVolumeThatCannotMoveBlocksTheRemovalUnlessItIsExcluded() throws Exception {
         NodeEvacuation evacuation = new NodeEvacuation(a.reader, a.jobs, a.replacements, a.catalog);
         site.setLeaving(Set.of(a.id, b.id, c.id));
-        assertThatIOException().isThrownBy(() -> evacuation.evacuate(b.id)).withMessageContaining("Cannot move");
+        assertThatIOException()
+                .isThrownBy(() -> evacuation.evacuate(b.id, Optional.empty()))
+                .withMessageContaining("Cannot move");
 
         site.set("excluded", namespace);
-        evacuation.evacuate(b.id);
+        evacuation.evacuate(b.id, Optional.empty());
     }
 
     @Test

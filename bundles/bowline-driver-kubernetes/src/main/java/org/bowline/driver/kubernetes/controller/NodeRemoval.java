@@ -1,6 +1,11 @@
 package org.bowline.driver.kubernetes.controller;
 
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -105,8 +110,26 @@ public final class NodeRemoval {
         }
     }
 
-    /** Deletes the Node object if it exists. */
+    /** Deletes the Node object if it exists, even if its kubelet has added a finalizer. */
     public void unregister(Peer leaving, KubernetesClient api) throws IOException {
-        ApiCalls.run(() -> api.nodes().withName(leaving.name()).delete());
+        ApiCalls.run(() -> {
+            Resource<Node> node = api.nodes().withName(leaving.name());
+            node.delete();
+            if (node.get() != null) { // no finalizer can be added to an object that is being deleted
+                node.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
+            }
+        });
+    }
+
+    /** Deletes a node's pods without waiting for its kubelet. That also invalidates their service account tokens. */
+    public void deletePods(Peer leaving, KubernetesClient api) throws IOException {
+        List<Pod> pods = ApiCalls.get(() -> api.pods()
+                .inAnyNamespace()
+                .withField("spec.nodeName", leaving.name())
+                .list()
+                .getItems());
+        for (Pod pod : pods) {
+            ApiCalls.run(() -> api.resource(pod).withGracePeriod(0).delete());
+        }
     }
 }

@@ -1,0 +1,81 @@
+package org.bowline.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.cluster.Fleet.refused;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Refusal;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.cluster.plan.KeyPlans;
+import org.junit.jupiter.api.Test;
+
+class StolenHostTest extends RotationScenario {
+    @Test
+    void aStolenHostIsUnlinkedAtOnceAndTheSecretChangesOnlyAfterItHasLeft() throws IOException {
+        String hash = stored(b).secretHash();
+        List.of(a, b, c, e).forEach(agent -> agent.driver.cannotExpel = Set.of("a"));
+        ClusterChange change = new ClusterChange.Replace(a.id(), e.id(), true);
+        assertThat(b.clusters().plan(change).changes().toString()).contains("The fake key", "Disconnect a");
+
+        b.change(change);
+
+        assertThat(b.group.view().member(a.id())).isEmpty();
+        refused(Refusal.HOST_UNKNOWN, () -> b.change(new ClusterChange.Remove(a.id())));
+        fleet.skipUntil(
+                Duration.ofMinutes(5), () -> operation(c).steps().toString().contains("cannot expel a"));
+        assertThat(stored(b).secretHash()).isEqualTo(hash);
+
+        b.stop();
+        c.driver.cannotExpel = Set.of();
+        awaitNewSecret(Set.of(first), c, d, e);
+        awaitCompletion(c);
+        assertThat(c.group.view().voters()).containsExactlyInAnyOrder(b.id(), c.id(), e.id());
+        assertThat(a.driver.secrets).containsExactly(first);
+        assertThat(operation(c).steps().toString()).contains("Disconnect a");
+    }
+
+    @Test
+    void aSecondTheftDuringTheRotationCausesAnotherOne() throws IOException {
+        d.driver.rotation = Optional.of("Never finishing");
+        a.change(new ClusterChange.Remove(c.id(), true));
+        String second = awaitNewSecret(Set.of(first), a, b, d);
+
+        a.change(new ClusterChange.Remove(d.id(), true));
+
+        String third = awaitNewSecret(Set.of(first, second), a, b);
+        awaitCompletion(a);
+        assertThat(d.driver.secrets).doesNotContain(third);
+    }
+
+    @Test
+    void anUnlinkThatWouldCostTheQuorumIsRefused() throws IOException {
+        refused(Refusal.USE_THE_LEADER, () -> a.change(new ClusterChange.Remove(a.id(), true)));
+        a.change(new ClusterChange.Remove(c.id()));
+        fleet.awaitRunning("a b", "d");
+
+        refused(KeyPlans.NEEDED_FOR_QUORUM, () -> a.change(new ClusterChange.Remove(b.id(), true)));
+    }
+
+    @Test
+    void aHostThatIsNoLongerANodeCanBeRemovedAsStolen() throws IOException {
+        a.change(new ClusterChange.Remove(e.id(), true));
+
+        assertThat(a.group.view().member(e.id())).isEmpty();
+        awaitNewSecret(Set.of(first), a, b, c, d);
+    }
+
+    @Test
+    void theResultSaysSoIfTheDriverCannotRotate() throws IOException {
+        a.driver.canRotate = false;
+
+        a.change(new ClusterChange.Remove(d.id(), true));
+
+        awaitCompletion(a);
+        assertThat(secret(a)).isEqualTo(first);
+        assertThat(a.view().cluster().orElseThrow().afterTheft()).anyMatch(step -> step.contains("stays valid"));
+    }
+}
