@@ -174,7 +174,8 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
   const [scope, pick] = useState(file.name.startsWith('site') ? 'site' : 'host');
   const [key, setKey] = useState('');
   const [virtualIp, setVirtualIp] = useState('');
-  const query = scope === 'site' && virtualIp.trim() ? `?virtualIp=${encodeURIComponent(virtualIp.trim())}` : '';
+  const [keys, setKeys] = useState('new');
+  const query = scope === 'site' ? `?virtualIp=${encodeURIComponent(virtualIp.trim())}&keepKeys=${keys === 'old'}` : '';
   return (
     <PlanConfirm
       title={`Restore ${scope === 'site' ? 'the site' : file.name} on this host?`}
@@ -197,6 +198,14 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       <Field label="Private key" hint="Only for an encrypted backup." type="password" value={key} onInput={setKey} />
       {scope === 'site' && (
         <Field label="Virtual IP" hint="Leave it empty to keep the old one." value={virtualIp} onInput={setVirtualIp} />
+      )}
+      {scope === 'site' && (
+        <Choice
+          label="Cluster keys"
+          value={keys}
+          options={{ new: 'Create new keys', old: 'Keep the keys in the backup' }}
+          onPick={setKeys}
+        />
       )}
       <p>
         This preview reads only the first MiB of the file. The rest is checked after you confirm, but before anything

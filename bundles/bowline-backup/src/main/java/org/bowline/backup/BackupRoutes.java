@@ -69,7 +69,9 @@ public final class BackupRoutes implements Routes {
                         .returns(SiteBackups.BackupStatus.class),
                 restore("/host/restore", false, "Restores a lost host"),
                 restore("/site/restore", true, "Restores a lost site")
-                        .withQuery("virtualIp", "The cluster's new virtual IP."));
+                        .withQuery("virtualIp", "The cluster's new virtual IP.")
+                        .withQuery(
+                                "keepKeys", "Set to true to keep the cluster's keys. By default, it gets new ones."));
     }
 
     private void activateKey(Exchange exchange) throws IOException {
@@ -107,7 +109,8 @@ public final class BackupRoutes implements Routes {
         RestoreOptions options = new RestoreOptions(
                 wholeSite,
                 exchange.header(KEY).orElse(""),
-                wholeSite ? exchange.query("virtualIp").orElse("") : "");
+                wholeSite ? exchange.query("virtualIp").orElse("") : "",
+                wholeSite && exchange.flag("keepKeys"));
         if (exchange.dryRun()) {
             exchange.respond(dryRun(exchange.input(), options));
         } else {

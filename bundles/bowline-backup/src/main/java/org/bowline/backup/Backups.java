@@ -349,7 +349,7 @@ public final class Backups {
             if (options.site() && site != null) {
                 String virtualIp = options.virtualIp().isEmpty() ? site.virtualIp() : options.virtualIp();
                 RestoreState state = RestoreState.initial(site.virtualIp(), virtualIp, site.parts());
-                SiteRestoreLog.stage(files.resolve("data"), manifest.host(), state, actor);
+                SiteRestoreLog.stage(files.resolve("data"), manifest.host(), state, options.keepKeys(), actor);
             }
             stage(files, included);
             RefusedException.throwIf(

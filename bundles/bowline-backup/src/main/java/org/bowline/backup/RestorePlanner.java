@@ -194,7 +194,8 @@ final class RestorePlanner {
         List<String> effects = new ArrayList<>();
         effects.add("The agent restarts with the key, users, settings and audit log of " + backup.name()
                 + ". This machine's own key, users, settings and audit log are deleted.");
-        effects.add("Passwords, API tokens and publisher keys that were valid at backup time become valid again.");
+        effects.add(
+                "Passwords, API tokens, join tokens and publisher keys that were valid at backup time become valid again.");
         effects.add("This machine keeps its content and shares it when it is a leader. It also keeps its bowline.yaml;"
                 + " the one from the backup is saved as bowline.yaml.restored.");
         effects.addAll(options.site() ? siteEffects(backup, options) : List.of(inGroup(backup)));
@@ -228,6 +229,11 @@ final class RestorePlanner {
                         .formatted(backup.others()),
                 "A Kubernetes cluster returns on this host with its applications and volumes%s. All changes since the backup are lost."
                         .formatted(virtualIp.isEmpty() ? "" : ", at the virtual IP " + virtualIp),
+                options.keepKeys()
+                        ? "The cluster keeps the keys in the backup. If they were rotated since, for example after a theft, they become valid again."
+                        : "A Kubernetes cluster gets new keys, because those in the backup may have been stolen since. You need new kubeconfigs, and clients must trust the site's new CA.",
+                "If %s itself was stolen, the thief has this host's key. In that case, add other control-plane nodes, and then remove this host as stolen."
+                        .formatted(backup.name()),
                 "Afterwards, link new hosts and add them to the cluster."
                         + (options.virtualIp().isEmpty()
                                 ? ""

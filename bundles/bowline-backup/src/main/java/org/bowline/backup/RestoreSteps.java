@@ -5,11 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.Clusters;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
@@ -89,23 +92,40 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
             return Outcome.next(state.in(Phase.ABANDONING));
         }
         List<HostId> remaining = state.remaining(group.view());
-        if (remaining.isEmpty()) {
+        if (!remaining.isEmpty()) {
+            unlink(remaining.get(0), state, run.actor());
+            attempt.await(() -> !state.remaining(group.view()).contains(remaining.get(0)));
+            return Outcome.next(state);
+        }
+        Optional<Cluster.Node> node = cluster().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(one -> group.view().member(one.host()).isEmpty())
+                .findFirst();
+        if (node.isEmpty()) {
             BackupSeries.currentOrNew(group, run.id()); // the hosts that link later have no record of this restore
             return Outcome.next(state.in(Phase.CHANGING_ADDRESS));
         }
-        HostId host = remaining.get(0);
-        Optional<Cluster.Node> node = node(host);
-        if (node.isEmpty()) {
-            pairing.forget(host, Approval.ANY, run.actor());
-            attempt.await(() -> !state.remaining(group.view()).contains(host));
-        } else {
-            // An evacuation waits for its host until the node is removed again.
-            if (node.get().stage() != Cluster.Stage.LEAVING || node.get().evacuating()) {
-                clusters.change(new ClusterChange.Remove(host), run.actor());
-            }
-            attempt.await(() -> node(host).isEmpty() || hasSurvivor(state));
+        HostId host = node.get().host();
+        // An evacuation waits for its host until the node is removed again.
+        if (node.get().stage() != Cluster.Stage.LEAVING || node.get().evacuating()) {
+            clusters.change(new ClusterChange.Remove(host), run.actor());
         }
+        attempt.await(() -> node(host).isEmpty());
         return Outcome.next(state);
+    }
+
+    /**
+     * A node is unlinked before it has left the cluster, which pairing would refuse. It may have been stolen since the
+     * backup, and would otherwise be given the cluster's new keys.
+     */
+    private void unlink(HostId host, RestoreState state, Actor actor) throws IOException {
+        if (node(host).isEmpty()) {
+            pairing.forget(host, Approval.ANY, actor);
+        } else {
+            group.commit(Commit.of(
+                    actor,
+                    new Change.Expel(host, Objects.requireNonNull(state.lost().get(host)))));
+        }
     }
 
     /** A refused address is retried and reported until the operator has set another one. */

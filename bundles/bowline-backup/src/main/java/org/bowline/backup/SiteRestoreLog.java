@@ -11,6 +11,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
+import org.bowline.api.cluster.Clusters;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
@@ -56,7 +57,12 @@ public final class SiteRestoreLog extends OperationLog<RestoreState> implements 
     /**
      * Records a restore in a data directory. It runs once an agent has started from that directory as the given host.
      */
-    static void stage(Path data, HostId host, RestoreState state, Actor actor) throws IOException {
+    static void stage(Path data, HostId host, RestoreState state, boolean keepKeys, Actor actor) throws IOException {
+        if (!keepKeys) {
+            Path marker = data.resolve(Clusters.DISCARD_SECRET);
+            Files.createDirectories(marker.getParent());
+            Files.write(marker, new byte[0]);
+        }
         String id = "site-restore-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         new OperationLog<>(new Type(), store(data), ActingNode.thisHost(host))
                 .start(Run.of(id, SUBJECT, actor, host, state));

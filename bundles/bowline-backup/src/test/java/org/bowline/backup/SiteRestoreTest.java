@@ -92,6 +92,7 @@ class SiteRestoreTest {
                 lost.identity.id(), 1, NodeRole.WORKER, false, Cluster.Stage.LEAVING, "", 0, "lost", 1, true);
         group.commit(Commit.of(Actor.SYSTEM, cluster(List.of(node), OLD_IP)));
 
+        runUntil(steps, run -> group.view().hasSingleMember());
         steps.perform(restored.restores().all().get(0), new StepAttempt() {
             private int checks;
 
@@ -102,6 +103,25 @@ class SiteRestoreTest {
         });
 
         assertThat(changes).containsExactly(new ClusterChange.Remove(lost.identity.id()));
+    }
+
+    @Test
+    void theSecretIsDiscardedAndANodeIsUnlinkedBeforeTheClusterIsNeeded() throws IOException {
+        stage();
+
+        runUntil(steps, run -> group.view().hasSingleMember());
+
+        assertThat(changes).isEmpty();
+        assertThat(restored.host.data().resolve(Clusters.DISCARD_SECRET)).exists();
+    }
+
+    @Test
+    void theKeysCanBeKept() throws IOException {
+        RestoreState state = RestoreState.initial(OLD_IP, OLD_IP, List.of());
+
+        SiteRestoreLog.stage(restored.host.data(), restored.identity.id(), state, true, Actor.SYSTEM);
+
+        assertThat(restored.host.data().resolve(Clusters.DISCARD_SECRET)).doesNotExist();
     }
 
     @Test
@@ -227,7 +247,7 @@ class SiteRestoreTest {
 
     private void stage() throws IOException {
         RestoreState state = RestoreState.initial(OLD_IP, NEW_IP, List.of("volumes"));
-        SiteRestoreLog.stage(restored.host.data(), restored.identity.id(), state, Actor.SYSTEM);
+        SiteRestoreLog.stage(restored.host.data(), restored.identity.id(), state, false, Actor.SYSTEM);
     }
 
     /** Reads the record from the disk for each attempt, as if the agent restarted. */

@@ -188,10 +188,11 @@ public final class BackupCommands {
             }
         }
 
-        final int restore(CommandOutput out, boolean site, String virtualIp, String next) throws Exception {
+        final int restore(CommandOutput out, boolean site, String virtualIp, boolean keepKeys, String next)
+                throws Exception {
             String file = required(words, "file");
             Backups backups = service(Backups.class);
-            RestoreOptions options = new RestoreOptions(site, readKey(out, site), virtualIp);
+            RestoreOptions options = new RestoreOptions(site, readKey(out, site), virtualIp, keepKeys);
             try (InputStream in = open(file)) {
                 byte[] head = in.readNBytes(Backups.HEAD);
                 Plan plan = backups.plan(new ByteArrayInputStream(head), options);
@@ -218,7 +219,7 @@ public final class BackupCommands {
     public static final class RestoreHost extends RestoreCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return restore(out, false, "", "link:status");
+            return restore(out, false, "", false, "link:status");
         }
     }
 
@@ -235,9 +236,15 @@ public final class BackupCommands {
                 description = "The cluster's new virtual IP. Required if the subnet has changed.")
         String virtualIp = "";
 
+        @Option(
+                name = "--keep-keys",
+                description =
+                        "Keeps the cluster's keys. Do not use this if they were rotated or a host was stolen since the backup.")
+        boolean keepKeys;
+
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return restore(out, true, virtualIp, "site:backup-status and volume:list");
+            return restore(out, true, virtualIp, keepKeys, "site:backup-status and volume:list");
         }
     }
 }
