@@ -103,7 +103,7 @@ record DepartureRules(ClusterVolumes cluster) {
 
     private void warnOtherNode(Plan.Builder plan, Optional<HostId> successor) {
         successor.ifPresent(host ->
-                plan.warning("If %s has no room for a volume or cannot run its pods, another node takes that volume"
+                plan.warning("If %s has no space for a volume or cannot run its pods, another node takes that volume"
                         .formatted(cluster.name(host))));
     }
 
