@@ -187,8 +187,7 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
     void theSuccessorOfAWorkingNodeGetsItsData() throws IOException {
         a.change(new ClusterChange.Replace(b.id(), c.id()));
 
-        awaitReason("still moving");
-        assertThat(receiver).contains(c.id());
+        fleet.skipUntil(Duration.ofSeconds(2), () -> receiver.equals(Optional.of(c.id())));
     }
 
     @Test
@@ -229,5 +228,14 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         a.change(new ClusterChange.Add(fleet.roles("", "b")));
 
         fleet.awaitRunning("a", "b c");
+    }
+
+    @Test
+    void aSuccessorThatCannotJoinDoesNotBlockTheEvacuation() throws IOException {
+        c.driver.slow = true;
+        a.change(new ClusterChange.Replace(b.id(), c.id()));
+
+        awaitReason("still moving");
+        assertThat(receiver).isEmpty();
     }
 }

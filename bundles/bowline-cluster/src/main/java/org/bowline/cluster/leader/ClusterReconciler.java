@@ -258,7 +258,11 @@ public final class ClusterReconciler {
                         + snapshot.view().name(snapshot.view().self())));
         try {
             driver(snapshot).checkExpel(require(snapshot, hostRole.assignment()), snapshot.peer(node));
-            Optional<Node> successor = snapshot.cluster().orElseThrow().successorOf(node.host());
+            // The driver decides whether to wait for the successor, which may be unable to join beside a broken node.
+            Optional<Node> successor = snapshot.cluster()
+                    .orElseThrow()
+                    .successorOf(node.host())
+                    .filter(next -> next.stage() == Stage.JOINED);
             storage.evacuate(node.host(), successor.map(Node::host));
         } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
