@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -121,9 +123,25 @@ class DepartureApiIT extends VolumeScenario {
         assertThat(a.catalog.index().all()).allMatch(one -> one.holders().size() == 3);
     }
 
+    /** Registers a node, and removes the taint with which the API server marks it as not ready. */
+    private void register(String name) {
+        Node node = api.resource(SchedulingTest.node(name).build()).create();
+        node.getSpec().setTaints(List.of());
+        api.resource(node).update();
+        SERVER.awaitState(state -> state.nodes()
+                .get(name)
+                .filter(cached -> cached.getSpec().getTaints().isEmpty())
+                .isPresent());
+    }
+
     @Test
     void theSuccessorGetsTheVolumeOfAWorkingNode() throws Exception {
         site.setLeaving(Set.of(b.id));
+        register("a");
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().evacuate(b.id, Optional.of(c.id)))
+                .withMessageContaining("Waiting for c");
+        register("c");
 
         assertThatIOException()
                 .isThrownBy(() -> evacuation().evacuate(b.id, Optional.of(c.id)))
@@ -135,6 +153,8 @@ class DepartureApiIT extends VolumeScenario {
 
     @Test
     void theSuccessorGetsTheLatestSnapshotOfALostNode() throws Exception {
+        register("a");
+        register("c");
         snapshot("latest");
         Files.writeString(rows(original), "lost");
         powerOff(b);

@@ -18,10 +18,12 @@ import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.TestObjects;
 import org.bowline.testkit.TestServices;
@@ -209,5 +211,19 @@ class NodeLossApiIT {
             released.complete(null);
             running.close(TIMEOUT);
         }
+    }
+
+    @Test
+    void aStolenKubeletCannotKeepItsNodeOrItsPods() throws IOException {
+        node.addFinalizer("example.com/thief");
+        api.resource(node).update();
+        NodeRemoval removal = new NodeRemoval(new Kubectl(Path.of("unused"), SERVER.kubeconfig()));
+
+        removal.unregister(WORKER, api);
+        removal.deletePods(WORKER, api);
+
+        assertThat(api.resource(node).get()).isNull();
+        assertThat(api.resource(affected).get()).isNull();
+        assertThat(api.resource(other).get()).isNotNull();
     }
 }
