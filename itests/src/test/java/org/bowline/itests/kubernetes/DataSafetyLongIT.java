@@ -17,8 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each schedule of faults and operations on a new site with real Kubernetes; see {@code docs/data-safety.md}. */
 class DataSafetyLongIT {
-    /** The removal of a node repeats a failed move only after ten minutes. */
-    private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("safety.patience", 780));
+    /**
+     * The removal of a node repeats a failed move only after ten minutes. A rotation waits five minutes in each step
+     * for a broken node.
+     */
+    private static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("safety.patience", 1200));
 
     static List<ActionSchedule> schedules() {
         return ActionSchedule.selected("1-10x15", SafetyAction.ALL);

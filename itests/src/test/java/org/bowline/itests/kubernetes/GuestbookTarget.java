@@ -113,6 +113,7 @@ final class GuestbookTarget implements SafetyTarget {
                 operator.confirm("DELETE", "/cluster", Map.of());
             }
             case SITE_RESTORE -> restoreSite(history);
+            case ROTATE_KEYS -> operator.confirm("POST", "/cluster/rotate-keys", Map.of());
             case CORRUPT_ETCD -> hosts.corruptEtcd(choices.pick(hosts.poweredOn(), Agent::name));
             case FULL_ETCD -> hosts.raiseEtcdAlarm(choices.pick(hosts.connected(), Agent::name));
             case BLOCK_PODS -> hosts.blockPods(pickVictim(choices, hosts.connected()));

@@ -46,7 +46,9 @@ public enum SafetyAction {
     /** One host's firewall rejects all forwarded packets. */
     BLOCK_PODS,
     /** Kills one host's agent and then its kubelet. */
-    KILL_KUBELET;
+    KILL_KUBELET,
+    /** Starts to replace the cluster secret and all keys of Kubernetes. */
+    ROTATE_KEYS;
 
     /** The actions that a site without kubelets and with a simulated etcd can perform. */
     public static final List<SafetyAction> WITHOUT_NODES = List.copyOf(EnumSet.range(POWER_CUT_ONE, SITE_RESTORE));
@@ -54,6 +56,7 @@ public enum SafetyAction {
     public static final List<SafetyAction> ALL = List.of(values());
 
     boolean isFault() {
-        return EnumSet.range(POWER_CUT_ONE, CORRUPT_CHUNKS).contains(this) || !WITHOUT_NODES.contains(this);
+        return EnumSet.range(POWER_CUT_ONE, CORRUPT_CHUNKS).contains(this)
+                || EnumSet.range(CORRUPT_ETCD, KILL_KUBELET).contains(this);
     }
 }
