@@ -249,7 +249,7 @@ class ApplicationsIT extends ApplicationScenario {
         SiteRestoreSteps restore = new SiteRestoreSteps(this);
         eventually(() -> guestbook("last entry"));
         restore.backUp();
-        String address = restore.wipeAndRestore();
+        String address = restore.wipeAndRestore(false);
 
         eventually(() -> assertThat(guestbook(address, "")).contains("first entry", "last entry"));
         assertThat(rest().get("/hosts").path("items")).hasSize(1);

@@ -3,6 +3,7 @@ package org.bowline.itests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,8 +42,13 @@ record SiteRestoreSteps(ApplicationScenario test) {
         assertThat(test.shell(host, "backup verify " + backup)).contains("site backup is intact", "guestbook/");
     }
 
+    /** Returns the Kubernetes CA of the first running host. */
+    String authority() throws IOException {
+        return test.site.on(test.site.running().get(0), "cat " + KubernetesScenario.CONFIG + "ca.crt");
+    }
+
     /** Returns the new virtual IP. */
-    String wipeAndRestore() throws Exception {
+    String wipeAndRestore(boolean keepKeys) throws Exception {
         KubernetesSite site = test.site;
         for (Agent agent : site.running()) {
             site.powerOff(agent);
@@ -63,7 +69,8 @@ record SiteRestoreSteps(ApplicationScenario test) {
                         "site:restore --dry-run %s --key %s --virtual-ip %s"
                                 .formatted(file("cut.age"), file("key"), virtualIp)))
                 .contains("truncated");
-        test.shell(0, restore + " --key " + file("key") + " --virtual-ip " + virtualIp);
+        String options = " --key " + file("key") + " --virtual-ip " + virtualIp + (keepKeys ? " --keep-keys" : "");
+        assertThat(test.shell(0, restore + options)).contains(keepKeys ? "keeps the keys" : "gets new keys");
         return virtualIp;
     }
 }

@@ -331,8 +331,10 @@ class SnapshotsLongIT extends ApplicationScenario {
     void aRestoredSiteIsProtectedAgainOnceItHasAnotherNode() throws Exception {
         SiteRestoreSteps restore = new SiteRestoreSteps(this);
         restore.backUp();
-        String address = restore.wipeAndRestore();
+        String authority = restore.authority();
+        String address = restore.wipeAndRestore(true);
         eventually(() -> assertThat(guestbook(address, "")).contains("entry without a snapshot"));
+        assertThat(restore.authority()).isEqualTo(authority);
 
         Agent leader = site.running().get(0);
         Agent second = site.startHost("new-2", "");
