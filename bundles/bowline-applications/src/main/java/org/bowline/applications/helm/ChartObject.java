@@ -5,17 +5,34 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlDocuments.Handler;
+import org.bowline.base.yaml.YamlException;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
 
 /**
  * One object of a rendered chart. It may contain secrets.
  *
  * @param text the YAML as Helm has written it, so that the API server reads it exactly as Helm would
  */
-public record ChartObject(ObjectKey key, JsonNode tree, String text) {
+public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) {
+    /** How the chart writes an object. */
+    public enum Form {
+        DOCUMENT,
+        LIST_ITEM,
+        /** Helm may read other objects or fields from the text than {@link #tree} has. */
+        AMBIGUOUS
+    }
+
+    private static final Set<String> TEST_EVENTS = Set.of("test", "test-success");
+
     private static final Pattern DOCUMENT_START = Pattern.compile("---(\\s.*)?");
     private static final int COPIES = 8; // bytes of heap per character, while a document is read and sent
 
@@ -43,12 +60,54 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text) {
         try (MemoryBudget part = budget.part()) {
             part.charge((long) COPIES * text.length());
             Manifests.forEachDocument(new StringReader(text), part, document -> {
-                for (JsonNode object : Manifests.objects(document)) {
-                    String own = object.equals(document) ? text : object.toString(); // an item of a List
-                    handler.accept(new ChartObject(ObjectKey.of(object, namespace), object, own));
+                List<JsonNode> objects = Manifests.objects(document);
+                boolean ambiguous = isAmbiguous(text);
+                if (ambiguous && objects.isEmpty()) {
+                    throw new YamlException(0, "a document has no recognisable kind");
+                }
+                for (JsonNode object : objects) {
+                    boolean item = !object.equals(document);
+                    // Helm takes anything with items for a list, and gives the list's kind to an item without one.
+                    boolean unusualList = object.has("items")
+                            || object.path("kind").asText("").isEmpty();
+                    Form plain = item ? Form.LIST_ITEM : Form.DOCUMENT;
+                    handler.accept(new ChartObject(
+                            ObjectKey.of(object, namespace),
+                            object,
+                            item ? object.toString() : text,
+                            ambiguous || unusualList ? Form.AMBIGUOUS : plain));
                 }
             });
         }
+    }
+
+    /**
+     * Go decodes binary scalars and lets a merge override earlier keys, and Helm splits at any line with three dashes.
+     */
+    private static boolean isAmbiguous(String text) {
+        if (text.contains("\n---")) {
+            return true;
+        }
+        if (!text.contains("<<") && !text.contains("!")) {
+            return false;
+        }
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(HelmProcess.MAX_OUTPUT);
+        for (Event event : new Yaml(options).parse(new StringReader(text))) {
+            if (event instanceof ScalarEvent scalar) {
+                boolean tagged = scalar.getTag() != null && !scalar.getTag().matches(".*:(str|int|bool|float|null)");
+                if (tagged || scalar.getValue().equals("<<")) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether only {@code helm test} creates the object. Helm ignores the annotation on an item of a List. */
+    public boolean isTest() {
+        List<String> events = Manifests.hookEvents(tree);
+        return form == Form.DOCUMENT && !events.isEmpty() && TEST_EVENTS.containsAll(events);
     }
 
     public String apiVersion() {
@@ -59,7 +118,7 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text) {
     public ChartObject movedTo(String namespace) {
         String field = "(\\bnamespace\"?:\\s*[\"']?)" + Pattern.quote(key.namespace()) + "(?![-a-z0-9])";
         return new ChartObject(
-                new ObjectKey(key.kind(), namespace, key.name()), tree, text.replaceAll(field, "$1" + namespace));
+                new ObjectKey(key.kind(), namespace, key.name()), tree, text.replaceAll(field, "$1" + namespace), form);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ public final class Helm {
 
     private byte[] template(String arguments, Input input, MemoryBudget budget) throws IOException {
         try {
-            return run(arguments + " --dry-run=server", input, RENDER_LIMIT, () -> {}, budget);
+            return run(arguments + " --dry-run=server", input, null, RENDER_LIMIT, () -> {}, budget);
         } catch (HelmException e) {
             if (!e.getMessage().contains("ensure CRDs are installed first")) {
                 throw e;
@@ -125,24 +126,29 @@ public final class Helm {
                 .map(GroupVersionForDiscovery::getGroupVersion)
                 .toList();
         String capabilities = " --kube-version=" + version + " --api-versions=" + String.join(",", groups);
-        return run(arguments + capabilities, input, RENDER_LIMIT, () -> {}, budget);
+        return run(arguments + capabilities, input, null, RENDER_LIMIT, () -> {}, budget);
     }
 
     /**
      * Installs a release without its {@code crds} directories, and waits for its hooks and until its resources are
      * ready. A failed attempt is replaced.
+     *
+     * @param guard receives every object and hook before any is applied, and throws to prevent that
      */
-    public void install(Input input, Duration timeout, StepAttempt attempt) throws IOException {
+    public void install(Input input, Handler<ChartObject> guard, Duration timeout, StepAttempt attempt)
+            throws IOException {
         run(
                 "install --replace --create-namespace --skip-crds " + APPLY + timeout(timeout),
                 input,
+                guard,
                 limit(timeout),
                 attempt);
     }
 
     /** Like {@link #install}, but for an existing release. */
-    public void upgrade(Input input, Duration timeout, StepAttempt attempt) throws IOException {
-        run("upgrade --reset-values " + REPLACE + timeout(timeout), input, limit(timeout), attempt);
+    public void upgrade(Input input, Handler<ChartObject> guard, Duration timeout, StepAttempt attempt)
+            throws IOException {
+        run("upgrade --reset-values " + REPLACE + timeout(timeout), input, guard, limit(timeout), attempt);
     }
 
     /** Like {@link #upgrade}, but applies an earlier revision. */
@@ -178,13 +184,20 @@ public final class Helm {
         return timeout.multipliedBy(3).plus(RENDER_LIMIT);
     }
 
-    private void run(String arguments, Input input, Duration limit, StepAttempt attempt) throws IOException {
+    private void run(String arguments, Input input, Handler<ChartObject> guard, Duration limit, StepAttempt attempt)
+            throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {
-            run(arguments, input, limit, attempt, budget);
+            run(arguments, input, guard, limit, attempt, budget);
         }
     }
 
-    private byte[] run(String arguments, Input input, Duration limit, StepAttempt attempt, MemoryBudget budget)
+    private byte[] run(
+            String arguments,
+            Input input,
+            @Nullable Handler<ChartObject> guard,
+            Duration limit,
+            StepAttempt attempt,
+            MemoryBudget budget)
             throws IOException {
         Path work = Files.createTempDirectory(Files.createDirectories(directory), "run");
         try {
@@ -193,11 +206,15 @@ public final class Helm {
             helm.command().addAll(List.of(input.release().name(), chart.toString(), "--values=-"));
             // Jackson's byte output escapes surrogate pairs, which Helm's YAML parser rejects.
             byte[] values = input.values().unmasked().toString().getBytes(StandardCharsets.UTF_8);
-            if (input.digests().isEmpty()) {
+            if (input.digests().isEmpty() && guard == null) {
                 return HelmProcess.run(helm, values, limit, attempt, redactor(input.values()), budget);
             }
             helm.command().add("--post-renderer=" + PostRenderer.NAME);
-            try (PostRenderer pinning = new PostRenderer(work, input.digests())) {
+            PostRenderer.Check check = guard == null
+                    ? PostRenderer.Check.NONE
+                    : (manifests, part) -> ChartObject.forEach(
+                            new StringReader(manifests), input.release().namespace(), part, guard);
+            try (PostRenderer pinning = new PostRenderer(work, input.digests(), check)) {
                 StepAttempt both = () -> {
                     pinning.check();
                     attempt.check();

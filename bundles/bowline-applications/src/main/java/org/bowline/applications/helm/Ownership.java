@@ -5,9 +5,9 @@ import org.bowline.applications.model.ReleaseName;
 
 /** The label and the annotations by which Helm recognises an object of a release. A missing one is empty. */
 public record Ownership(String manager, String release, String namespace) {
-    static final String MANAGER = "app.kubernetes.io/managed-by";
-    static final String RELEASE = "meta.helm.sh/release-name";
-    static final String NAMESPACE = "meta.helm.sh/release-namespace";
+    public static final String MANAGER = "app.kubernetes.io/managed-by";
+    public static final String RELEASE = "meta.helm.sh/release-name";
+    public static final String NAMESPACE = "meta.helm.sh/release-namespace";
 
     /** Returns what Helm expects of the release's objects. */
     public static Ownership of(ReleaseName release) {

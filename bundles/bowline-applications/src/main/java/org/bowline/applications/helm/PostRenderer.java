@@ -18,13 +18,15 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.thread.NamedThreads;
+import org.bowline.base.yaml.YamlException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Helm plugin that passes the rendered manifests through {@link ImagePinner}. Helm can only call a program, so the
- * plugin relays the text to the agent through two named pipes. That keeps the chart's Secrets off the disk.
+ * A Helm plugin that passes the rendered manifests through {@link ImagePinner} and a check. Helm can only call a
+ * program, so the plugin relays the text to the agent through two named pipes. That keeps the chart's Secrets off the
+ * disk.
  *
  * <p>Serves one run of Helm, and owns a thread {@code bowline-helm-pin} until it is closed.
  */
@@ -51,7 +53,15 @@ final class PostRenderer implements Closeable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final int COPIES = 5; // of the text, while it is read, pinned and encoded
 
+    /** Sees what Helm is about to apply, on the plugin's thread, and throws to prevent that. */
+    interface Check {
+        Check NONE = (manifests, budget) -> {};
+
+        void run(String manifests, MemoryBudget budget) throws IOException;
+    }
+
     private final Path directory;
+    private final Check inspection;
     private final Map<String, Digest> digests;
     private final FileChannel requests;
     private final FileChannel responses;
@@ -59,7 +69,8 @@ final class PostRenderer implements Closeable {
     private volatile @Nullable IOException failure;
 
     /** Installs the plugin in Helm's plugin directory, which only the agent's user may be able to enter. */
-    PostRenderer(Path plugins, Map<String, Digest> digests) throws IOException {
+    PostRenderer(Path plugins, Map<String, Digest> digests, Check inspection) throws IOException {
+        this.inspection = inspection;
         this.digests = digests;
         directory = Files.createDirectories(plugins.resolve(NAME));
         writePlugin(directory);
@@ -94,7 +105,9 @@ final class PostRenderer implements Closeable {
         }
     }
 
-    /** Throws if the manifests could not be pinned. Helm then waits for a response, and must be killed. */
+    /**
+     * Throws if the manifests could not be pinned or were rejected. Helm then waits for a response, and must be killed.
+     */
     void check() throws IOException {
         IOException cause = failure;
         if (cause != null) {
@@ -111,12 +124,16 @@ final class PostRenderer implements Closeable {
             LOG.trace("Helm has exited, so the post-renderer stops");
         } catch (IOException e) {
             failure = e;
+        } catch (YamlException e) {
+            failure = new HelmException("The rendered chart cannot be read: " + e.getMessage());
         }
     }
 
     private void respond() throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
-            byte[] pinned = ImagePinner.pin(readRequest(budget), digests).getBytes(StandardCharsets.UTF_8);
+            String manifests = ImagePinner.pin(readRequest(budget), digests);
+            inspection.run(manifests, budget);
+            byte[] pinned = manifests.getBytes(StandardCharsets.UTF_8);
             write((pinned.length + "\n").getBytes(StandardCharsets.UTF_8));
             write(pinned);
             write(new byte[] {'\n'});

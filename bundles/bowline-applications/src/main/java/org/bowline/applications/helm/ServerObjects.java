@@ -6,19 +6,19 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.json.Json;
+import org.bowline.kubernetes.client.api.ApiCalls;
 
 /**
  * Reads and applies objects of any kind. fabric8's generic client would parse their YAML itself, and not like Helm.
@@ -37,9 +37,11 @@ public final class ServerObjects {
      *
      * @param status the HTTP status; 404 also if the kind does not exist
      * @param body the object, or a Status
+     * @param warnings the server's warnings
      */
-    public record Reply(int status, JsonNode body) {
-        private static final Reply NOT_FOUND = new Reply(HttpURLConnection.HTTP_NOT_FOUND, MissingNode.getInstance());
+    public record Reply(int status, JsonNode body, List<String> warnings) {
+        private static final Reply NOT_FOUND =
+                new Reply(HttpURLConnection.HTTP_NOT_FOUND, MissingNode.getInstance(), List.of());
 
         public boolean succeeded() {
             return status < HttpURLConnection.HTTP_MULT_CHOICE;
@@ -67,6 +69,12 @@ public final class ServerObjects {
     /** Returns whether the cluster has the kind. */
     public boolean serves(String apiVersion, String kind) throws IOException {
         return kinds(apiVersion).containsKey(kind);
+    }
+
+    /** Returns whether the cluster has the kind, and its objects have no namespace. */
+    public boolean isClusterWide(String apiVersion, String kind) throws IOException {
+        Kind found = kinds(apiVersion).get(kind);
+        return found != null && !found.namespaced();
     }
 
     /** @param budget is charged for the result */
@@ -120,6 +128,20 @@ public final class ServerObjects {
     /** Returns what {@link #apply} would, without changing anything. */
     public Reply dryRun(ChartObject object, MemoryBudget budget) throws IOException {
         return apply(object, APPLY + "&dryRun=All&timeout=10s", budget); // ends before the client gives up on a webhook
+    }
+
+    /** Like {@link #dryRun}, but for a new object, whose unknown fields are ignored. */
+    public Reply dryRunCreation(JsonNode object, String namespace, MemoryBudget budget) throws IOException {
+        Optional<String> path = path(
+                object.path("apiVersion").asText(),
+                new ObjectKey(object.path("kind").asText(), namespace, ""));
+        if (path.isEmpty()) {
+            return Reply.NOT_FOUND;
+        }
+        return send(
+                request(path.get() + "?dryRun=All&fieldValidation=Ignore&timeout=10s")
+                        .post("application/json", object.toString()),
+                budget);
     }
 
     private Reply apply(ChartObject object, String query, MemoryBudget budget) throws IOException {
@@ -189,16 +211,9 @@ public final class ServerObjects {
     }
 
     private Reply send(HttpRequest.Builder request, MemoryBudget budget) throws IOException {
-        try {
-            HttpResponse<byte[]> response =
-                    api.getHttpClient().sendAsync(request.build(), byte[].class).get();
-            boolean json = String.valueOf(response.header("Content-Type")).startsWith("application/json");
-            return new Reply(response.code(), json ? Json.tree(response.body(), budget) : MissingNode.getInstance());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the Kubernetes API server");
-        } catch (ExecutionException e) {
-            throw new IOException("the Kubernetes API server does not respond", e.getCause());
-        }
+        HttpResponse<byte[]> response = ApiCalls.send(api, request.build());
+        boolean json = String.valueOf(response.header("Content-Type")).startsWith("application/json");
+        JsonNode body = json ? Json.tree(response.body(), budget) : MissingNode.getInstance();
+        return new Reply(response.code(), body, ApiCalls.warnings(response));
     }
 }

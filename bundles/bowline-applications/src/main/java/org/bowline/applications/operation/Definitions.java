@@ -15,6 +15,7 @@ import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.base.operation.StepAttempt;
+import org.bowline.base.yaml.YamlDocuments;
 
 /**
  * Manages a chart's CustomResourceDefinitions. Helm never upgrades those in {@code crds}, and deletes those among the
@@ -43,7 +44,13 @@ record Definitions(KubernetesClient api, StepAttempt attempt) {
     }
 
     /** Applies objects from the chart's {@code crds} directories, and waits until their kinds can be used. */
-    void apply(Helm helm, Helm.Input chart, boolean upgrade, List<ObjectKey> definitions) throws IOException {
+    void apply(
+            Helm helm,
+            Helm.Input chart,
+            boolean upgrade,
+            List<ObjectKey> definitions,
+            YamlDocuments.Handler<ChartObject> guard)
+            throws IOException {
         if (definitions.isEmpty()) {
             return;
         }
@@ -52,6 +59,7 @@ record Definitions(KubernetesClient api, StepAttempt attempt) {
         List<ServedKind> kinds = new ArrayList<>();
         helm.renderWithDefinitions(chart, upgrade, object -> {
             if (remaining.remove(object.key())) {
+                guard.accept(object);
                 apply(server, object);
                 kinds.addAll(servedKinds(object.tree()));
             }

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 @Component(service = OperationSteps.class)
 public final class OperationSteps implements StepAction<Task> {
     private static final Logger LOG = LoggerFactory.getLogger(OperationSteps.class);
-    private static final int MAX_ORIGIN_ATTEMPTS = 10;
+    private static final int MAX_RECORD_ATTEMPTS = 10;
 
     private final KubernetesAccess kubernetes;
     private final ApplicationSlice slice;
@@ -96,6 +96,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
         if (task.equals(Task.of(task.release(), task.request()))) {
             prepareVolumes(state, attempt);
+            new Confinement(kubernetes.api(), task).prepare();
         }
         return switch (task.phase()) {
             case SNAPSHOT -> volumes.snapshot(task, attempt);
@@ -178,13 +179,14 @@ public final class OperationSteps implements StepAction<Task> {
         }
         byte[] chart = packages.archive(Objects.requireNonNull(request.chart()));
         Helm.Input input = new Helm.Input(task.release(), chart, data.toValues(), data.digests());
+        var guard = new Confinement(kubernetes.api(), task).guard(data);
         definitions.apply(
-                helm, input, request.fallback() > 0, data.preparation().definitions());
+                helm, input, request.fallback() > 0, data.preparation().definitions(), guard);
         definitions.keep(current.rendered()); // afterwards, because applying can remove that annotation
         if (request.action() == Action.INSTALL) {
-            helm.install(input, request.timeout(), attempt);
+            helm.install(input, guard, request.timeout(), attempt);
         } else {
-            helm.upgrade(input, request.timeout(), attempt);
+            helm.upgrade(input, guard, request.timeout(), attempt);
         }
     }
 
@@ -303,7 +305,7 @@ public final class OperationSteps implements StepAction<Task> {
             origins.confirm(run.state().release());
         } catch (IOException e) {
             volumes.requireVolumes();
-            if (run.progress().attempts() < MAX_ORIGIN_ATTEMPTS) {
+            if (run.progress().attempts() < MAX_RECORD_ATTEMPTS) {
                 throw e;
             }
             LOG.warn(
@@ -313,12 +315,25 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
+    /** A lasting error, such as a broken webhook, must not block the operation that would repair it. */
+    private void lowerLevel(Run<Task> run, ReleaseState state) throws IOException {
+        try {
+            new Confinement(kubernetes.api(), run.state()).finish(state, releases);
+        } catch (IOException e) {
+            if (run.progress().attempts() < MAX_RECORD_ATTEMPTS) {
+                throw e;
+            }
+            LOG.error("The namespace of {} may still allow privileged pods: {}", run.subject(), e.toString());
+        }
+    }
+
     private Outcome<Task> recordResult(Run<Task> run, ReleaseState state) throws IOException {
         Task task = run.state();
         String failure = run.progress().failure();
         if (failure.isEmpty() && task.request().action() != Action.UNINSTALL) {
             recordOrigin(run);
         }
+        lowerLevel(run, state);
         List<Integer> created = state.revisions().stream()
                 .map(Stored::number)
                 .filter(number -> number > task.request().base())

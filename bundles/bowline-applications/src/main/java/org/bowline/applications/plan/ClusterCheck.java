@@ -1,8 +1,12 @@
 package org.bowline.applications.plan;
 
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.RefusedException;
@@ -15,8 +19,12 @@ import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.privilege.Allowance;
+import org.bowline.applications.privilege.Privilege;
+import org.bowline.applications.privilege.PrivilegeScan;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Redactor;
+import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
@@ -33,8 +41,9 @@ public final class ClusterCheck {
     /**
      * @param rendered the templates
      * @param definitions the objects in the chart's {@code crds} directories that must be applied before Helm runs
+     * @param privileges those of the templates and of these definitions
      */
-    record Checked(Rendered rendered, List<ObjectKey> definitions) {}
+    record Checked(Rendered rendered, List<ObjectKey> definitions, List<Privilege> privileges) {}
 
     @Activate
     public ClusterCheck(@Reference KubernetesAccess kubernetes, @Reference Helm helm, @Reference Releases releases) {
@@ -64,16 +73,31 @@ public final class ClusterCheck {
         ServerObjects server = new ServerObjects(kubernetes.api());
         DefinitionCheck definitions = new DefinitionCheck(server, plan, templates);
         DryRun dryRun = new DryRun(server, plan, definitions, newNamespace);
+        PrivilegeScan scan = new PrivilegeScan(server, input.release());
         Rendered all;
         try {
-            all = helm.renderWithDefinitions(input, upgrade, dryRun);
+            all = helm.renderWithDefinitions(input, upgrade, object -> {
+                dryRun.accept(object);
+                scan.accept(object);
+            });
         } catch (HelmException e) {
             throw refusal(e);
         }
         int count = Math.max(0, all.resources().size() - templates.resources().size());
         List<ObjectKey> applied = definitions.report(
                 all.resources().stream().limit(count).map(Resource::key).toList());
-        Checked checked = new Checked(all.skip(count), applied);
+        Set<ObjectKey> used = new HashSet<>(applied);
+        all.skip(count).resources().forEach(resource -> used.add(resource.key()));
+        Set<ObjectKey> unused = all.resources().stream()
+                .map(Resource::key)
+                .filter(key -> !used.contains(key))
+                .collect(Collectors.toSet());
+        Checked checked = new Checked(
+                all.skip(count),
+                applied,
+                scan.found().stream()
+                        .filter(one -> !unused.contains(one.object()))
+                        .toList());
         Stream<String> secrets = Revision.secrets(input.values(), checked.rendered());
         report(plan, dryRun.rejections(), secrets, certainty(plan, state, checked, true));
         dryRun.reportUnchecked(applied);
@@ -98,7 +122,7 @@ public final class ClusterCheck {
                 definitions.submit(object);
             }
         });
-        Checked checked = new Checked(templates, definitions.report(List.of()));
+        Checked checked = new Checked(templates, definitions.report(List.of()), List.of());
         report(plan, definitions.rejections(), revision.secrets(), certainty(plan, state, checked, hooks));
     }
 
@@ -133,6 +157,29 @@ public final class ClusterCheck {
                 plan.warn("Kubernetes may reject " + text);
             }
         }
+    }
+
+    /** Returns the privileges of a stored revision. */
+    List<Privilege> privileges(Releases.Stored revision) throws IOException {
+        try {
+            return PrivilegeScan.of(revision, releases, kubernetes.api());
+        } catch (HelmException e) {
+            throw refusal(e);
+        }
+    }
+
+    /**
+     * See {@link PrivilegeCheck}.
+     *
+     * @param values those of the next revision. The chart's own Secrets are not masked, because it could hide any word
+     *     so
+     */
+    Allowance checkPrivileges(PlanBuilder plan, ReleaseState state, List<Privilege> next, Values values)
+            throws IOException {
+        Optional<Releases.Stored> current = state.current();
+        List<Privilege> installed = current.isPresent() ? privileges(current.get()) : List.of();
+        return new PrivilegeCheck(kubernetes.api(), plan, installed)
+                .run(next, new Redactor(values.secrets().values()));
     }
 
     /** Adds to the plan what the next revision needs and the cluster lacks. */

@@ -30,6 +30,7 @@ import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.privilege.Allowance;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.OperationData.Preparation;
@@ -132,6 +133,7 @@ public final class Planner {
         check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected));
         data.describeValues(plan, state);
         String snapshot = action == Action.UPGRADE ? planSnapshot(plan, state) : "";
+        Allowance allowance = cluster.checkPrivileges(plan, state, checked.privileges(), values);
         Target target = new Target(
                 source.version(),
                 source.id(),
@@ -146,7 +148,8 @@ public final class Planner {
                 plan.installedClaims(),
                 request(action, state, target, request.timeoutSeconds(), actor),
                 OperationData.of(values, digests, rendered.claims())
-                        .withPreparation(new Preparation(restored, rendered.hookRuns(action), checked.definitions())));
+                        .withPreparation(new Preparation(
+                                restored, rendered.hookRuns(action), checked.definitions(), allowance)));
     }
 
     /** Returns the name of the snapshot that an upgrade takes; see {@link Request#snapshot}. */
@@ -189,6 +192,7 @@ public final class Planner {
         TrustCheck trust = new TrustCheck(packages.trustRule(), images, plan, state.application());
         List<String> signers = trust.checkRollback(source, to);
         SnapshotUse snapshot = planData(plan, state.application(), to, withData);
+        Allowance allowance = cluster.checkPrivileges(plan, state, cluster.privileges(stored), to.values());
         List<ObjectKey> hooks = withData ? List.of() : to.rendered().hookRuns(Action.ROLLBACK);
         return new Planned(
                 plan.build(to.version(), to.values(), to.rendered()),
@@ -201,7 +205,7 @@ public final class Planner {
                         timeout,
                         actor),
                 OperationData.of(to.values(), Map.of(), to.rendered().claims())
-                        .withPreparation(new Preparation(List.of(), hooks, List.of())));
+                        .withPreparation(new Preparation(List.of(), hooks, List.of(), allowance)));
     }
 
     /** Returns the snapshot that a rollback restores, if any. */

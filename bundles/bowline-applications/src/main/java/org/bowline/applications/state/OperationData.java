@@ -13,6 +13,7 @@ import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
+import org.bowline.applications.privilege.Allowance;
 import org.bowline.applications.values.Values;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -43,8 +44,9 @@ public record OperationData(
      * @param hooks the Jobs and Pods that Helm will create, and that must therefore not exist
      * @param definitions the objects in the chart's {@code crds} directories to apply
      */
-    public record Preparation(List<ChartSecret> secrets, List<ObjectKey> hooks, List<ObjectKey> definitions) {
-        static final Preparation NONE = new Preparation(List.of(), List.of(), List.of());
+    public record Preparation(
+            List<ChartSecret> secrets, List<ObjectKey> hooks, List<ObjectKey> definitions, Allowance allowance) {
+        static final Preparation NONE = new Preparation(List.of(), List.of(), List.of(), Allowance.NONE);
     }
 
     public static OperationData of(Values values, Map<String, Digest> digests, Map<String, String> claims) {

@@ -42,7 +42,7 @@ class HelmProcessTest {
     @Test
     void thePostRendererRelaysMoreThanAPipeHoldsRepeatedly(@TempDir Path plugins) throws IOException {
         String yaml = "containers: [{image: %s}]\n" + "# ünïcode\n".repeat(30_000);
-        try (PostRenderer renderer = new PostRenderer(plugins, Map.of("web", digest(1)))) {
+        try (PostRenderer renderer = new PostRenderer(plugins, Map.of("web", digest(1)), PostRenderer.Check.NONE)) {
             for (int call = 0; call < 2; call++) {
                 assertThat(run(yaml.formatted("web"), LIMIT, renderer::check, "sh", plugins + "/pin/relay"))
                         .asString(StandardCharsets.UTF_8)
@@ -54,7 +54,7 @@ class HelmProcessTest {
 
     @Test
     void aFailureOfThePostRendererStopsTheProgram(@TempDir Path plugins) throws IOException {
-        try (PostRenderer renderer = new PostRenderer(plugins, Map.of())) {
+        try (PostRenderer renderer = new PostRenderer(plugins, Map.of(), PostRenderer.Check.NONE)) {
             assertThatThrownBy(() -> run("a: [", LIMIT, renderer::check, "sh", plugins + "/pin/relay"))
                     .hasMessageContaining("not valid YAML");
         }

@@ -70,11 +70,16 @@ public final class Manifests {
 
     /** Returns the pod specification of a built-in kind of object, or a missing node if it has none. */
     public static JsonNode podSpec(JsonNode object) {
+        return podTemplate(object).path("spec");
+    }
+
+    /** Like {@link #podSpec}, but returns its parent, which also has the pod's metadata. */
+    public static JsonNode podTemplate(JsonNode object) {
         return switch (object.path("kind").asText()) {
-            case "Pod" -> object.path("spec");
-            case "CronJob" -> object.at("/spec/jobTemplate/spec/template/spec");
+            case "Pod" -> object;
+            case "CronJob" -> object.at("/spec/jobTemplate/spec/template");
             case "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job" ->
-                object.at("/spec/template/spec");
+                object.at("/spec/template");
             default -> MissingNode.getInstance();
         };
     }

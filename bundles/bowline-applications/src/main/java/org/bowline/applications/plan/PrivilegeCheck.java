@@ -1,0 +1,103 @@
+package org.bowline.applications.plan;
+
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bowline.api.DisplayName;
+import org.bowline.api.plan.Plan;
+import org.bowline.applications.model.Action;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.privilege.Allowance;
+import org.bowline.applications.privilege.NamespaceLevel;
+import org.bowline.applications.privilege.NamespaceLevel.Change;
+import org.bowline.applications.privilege.Privilege;
+import org.bowline.applications.values.Redactor;
+import org.bowline.kubernetes.client.api.PodSecurity;
+
+/**
+ * Asks for consent to the privileges that the installed revision lacks, and plans the Pod Security level. Use it for
+ * one plan.
+ */
+final class PrivilegeCheck {
+    private static final String CONSENT = "privileges";
+
+    private final KubernetesClient api;
+    private final PlanBuilder plan;
+    private final List<Privilege> installed;
+    private final String namespace;
+    private final Plan.Builder findings = Plan.titled("Privileges").section("Pod Security");
+
+    PrivilegeCheck(KubernetesClient api, PlanBuilder plan, List<Privilege> installed) {
+        this.api = api;
+        this.plan = plan;
+        this.installed = installed;
+        namespace = plan.release().namespace();
+    }
+
+    /** Adds the findings to the plan. Blocks on the API server. */
+    Allowance run(List<Privilege> next, Redactor redactor) throws IOException {
+        Set<String> allowed = installed.stream().map(Privilege::id).collect(Collectors.toCollection(HashSet::new));
+        for (Privilege privilege :
+                next.stream().sorted(Comparator.comparing(Privilege::what)).toList()) {
+            boolean isNew = allowed.add(privilege.id());
+            if (isNew) {
+                findings.consent(CONSENT, DisplayName.sanitise(redactor.apply(privilege.what()), Integer.MAX_VALUE));
+            }
+        }
+        Change level = planLevel(Privilege.exceedBaseline(next, namespace));
+        plan.include(findings.build());
+        return new Allowance(allowed, level);
+    }
+
+    private Change planLevel(boolean privileged) throws IOException {
+        Optional<Namespace> existing = new NamespaceLevel(api, plan.release()).read();
+        Optional<String> level = existing.flatMap(PodSecurity::level);
+        boolean unlabelled = existing.isPresent() && level.isEmpty();
+        if (PodSecurity.isSystem(namespace) || (unlabelled && hasPrivilegedPods())) {
+            acceptOpenNamespace();
+            return Change.KEEP;
+        }
+        if (level.equals(Optional.of(PodSecurity.PRIVILEGED))) {
+            acceptOpenNamespace();
+        } else if (privileged) {
+            planRaise(level.orElse(PodSecurity.BASELINE));
+        } else if (level.isEmpty()) {
+            findings.change(namespace, PodSecurity.BASELINE, unlabelled ? "also for the other workloads there" : "");
+        }
+        return privileged ? Change.RAISE : Change.CONFINE;
+    }
+
+    private boolean hasPrivilegedPods() throws IOException {
+        return Privilege.exceedBaseline(installed, namespace)
+                || !new PodSecurity(api).podsAboveBaseline(namespace).isEmpty();
+    }
+
+    private void acceptOpenNamespace() {
+        if (plan.action() == Action.INSTALL) {
+            findings.consent(
+                    CONSENT,
+                    "The namespace " + namespace
+                            + " is used for privileged pods, so the application is not held to the level baseline");
+        }
+    }
+
+    private void planRaise(String level) {
+        if (!level.equals(PodSecurity.BASELINE)) {
+            plan.refuse(
+                    ApplicationRefusals.UNSUPPORTED,
+                    "The chart needs privileged pods, but the namespace " + namespace + " enforces the level " + level);
+            return;
+        }
+        findings.change(namespace, PodSecurity.PRIVILEGED);
+        findings.consent(
+                CONSENT,
+                "The namespace " + namespace
+                        + " will allow privileged pods, also for its other applications and for workloads that its editors have created");
+    }
+}

@@ -1,0 +1,100 @@
+package org.bowline.applications.privilege;
+
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.util.Optional;
+import org.bowline.applications.helm.Ownership;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.PodSecurity;
+
+/**
+ * The Pod Security level of a release's namespace. Each release that needs the level privileged has an annotation
+ * there, and the last one to leave restores baseline. All of that is in etcd, so a restore keeps it consistent with the
+ * releases.
+ *
+ * <p>Calls block on the API server, can be repeated, and fail if the namespace is changed concurrently.
+ */
+public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
+    private static final String NEEDED_BY = "privileged.bowline.io/";
+
+    /** What an operation does to the level before Helm runs. */
+    public enum Change {
+        KEEP,
+        /** Sets baseline, unless the namespace has a level. */
+        CONFINE,
+        /** Sets privileged, for as long as the release needs it. */
+        RAISE
+    }
+
+    public Optional<Namespace> read() throws IOException {
+        return ApiCalls.get(() -> Optional.ofNullable(
+                api.namespaces().withName(release.namespace()).get()));
+    }
+
+    /** Makes the change, and creates the namespace for it if necessary. */
+    public void apply(Change change) throws IOException {
+        if (change == Change.KEEP) {
+            return;
+        }
+        Optional<Namespace> existing = read();
+        Namespace namespace = existing.isPresent() ? existing.get() : create();
+        boolean raisedByAdmin =
+                PodSecurity.level(namespace).equals(Optional.of(PodSecurity.PRIVILEGED)) && !isNeeded(namespace);
+        if (change == Change.RAISE && !raisedByAdmin) {
+            namespace.getMetadata().getAnnotations().put(annotation(), "true");
+            update(namespace, PodSecurity.PRIVILEGED);
+        } else if (PodSecurity.level(namespace).isEmpty()) {
+            update(namespace, PodSecurity.BASELINE);
+        }
+    }
+
+    /** Returns whether the level was raised for this release. */
+    public boolean isRaised() throws IOException {
+        return read().filter(
+                        namespace -> namespace.getMetadata().getAnnotations().containsKey(annotation()))
+                .isPresent();
+    }
+
+    /** Withdraws this release's need for the level privileged. */
+    public void lower() throws IOException {
+        Optional<Namespace> found = read();
+        if (found.isPresent()) {
+            Namespace namespace = found.get();
+            namespace.getMetadata().getAnnotations().remove(annotation());
+            String current = PodSecurity.level(namespace).orElse(PodSecurity.PRIVILEGED);
+            update(
+                    namespace,
+                    isNeeded(namespace) || PodSecurity.isConfined(namespace) ? current : PodSecurity.BASELINE);
+        }
+    }
+
+    /** With Helm's ownership, a chart can declare its own namespace. Helm does not delete it otherwise. */
+    private Namespace create() throws IOException {
+        Namespace namespace = new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(release.namespace())
+                .addToLabels(PodSecurity.ENFORCE, PodSecurity.BASELINE)
+                .addToLabels(Ownership.MANAGER, "Helm")
+                .addToAnnotations(Ownership.RELEASE, release.name())
+                .addToAnnotations(Ownership.NAMESPACE, release.namespace())
+                .endMetadata()
+                .build();
+        return ApiCalls.get(() -> api.resource(namespace).create());
+    }
+
+    private void update(Namespace namespace, String level) throws IOException {
+        namespace.getMetadata().getLabels().put(PodSecurity.ENFORCE, level);
+        ApiCalls.run(() -> api.resource(namespace).update());
+    }
+
+    private static boolean isNeeded(Namespace namespace) {
+        return namespace.getMetadata().getAnnotations().keySet().stream().anyMatch(key -> key.startsWith(NEEDED_BY));
+    }
+
+    private String annotation() {
+        return NEEDED_BY + release.name();
+    }
+}

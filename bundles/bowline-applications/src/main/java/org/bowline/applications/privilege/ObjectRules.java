@@ -1,0 +1,169 @@
+package org.bowline.applications.privilege;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bowline.base.application.Manifests;
+
+/**
+ * Describes the privileges of an object, except for those of its pods. Two revisions are compared by these sentences,
+ * so each has the fields that decide what the object can do, and none that a chart typically generates. Pure functions.
+ */
+final class ObjectRules {
+    /** These default roles cannot change the labels of a namespace. */
+    private static final Set<String> NAMESPACE_ROLES = Set.of("view", "edit", "admin");
+
+    private ObjectRules() {}
+
+    /** Returns the privileges of an object in the application's own namespace. */
+    static List<String> inOwnNamespace(JsonNode object) {
+        String name = object.at("/metadata/name").asText();
+        return switch (object.path("kind").asText()) {
+            case "Role" ->
+                object.path("rules")
+                        .valueStream()
+                        .filter(ObjectRules::canRelabel)
+                        .map(rule ->
+                                "A Role can lift the namespace's Pod Security level, because it " + describeRule(rule))
+                        .toList();
+            case "RoleBinding" -> {
+                String role = object.at("/roleRef/name").asText();
+                boolean harmless = object.at("/roleRef/kind").asText().equals("Role") || NAMESPACE_ROLES.contains(role);
+                yield harmless
+                        ? List.of()
+                        : List.of("A RoleBinding grants the ClusterRole " + role + " in the namespace");
+            }
+            case "Secret" ->
+                name.startsWith("sh.helm.release.")
+                                || object.at("/metadata/labels/owner").asText().equals("helm")
+                        ? List.of("The Secret " + name + " is a record of Helm, which can create any object")
+                        : List.of();
+            case "Service" ->
+                object.at("/spec/externalIPs")
+                        .valueStream()
+                        .map(address -> "A Service intercepts the traffic to " + address.asText())
+                        .toList();
+            default -> List.of();
+        };
+    }
+
+    /**
+     * Returns the privileges of any other object, which has at least one.
+     *
+     * @param subject names the object at the start of a sentence
+     */
+    static List<String> outside(JsonNode object, String subject) {
+        List<String> effects =
+                effects(object).map(effect -> subject + " " + effect).toList();
+        return effects.isEmpty() ? List.of(subject + " is created or replaced") : effects;
+    }
+
+    private static Stream<String> effects(JsonNode object) {
+        JsonNode spec = object.path("spec");
+        return switch (object.path("kind").asText()) {
+            case "ClusterRole", "Role" ->
+                Stream.of(
+                                object.path("rules").valueStream().map(ObjectRules::describeRule),
+                                labels(object, "aggregate"),
+                                fields(object, "aggregationRule"))
+                        .flatMap(effects -> effects);
+            case "ClusterRoleBinding", "RoleBinding" ->
+                object.path("subjects")
+                        .valueStream()
+                        .map(subject ->
+                                "grants %s to %s".formatted(reference(object.path("roleRef")), reference(subject)));
+            case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
+                object.path("webhooks").valueStream().map(ObjectRules::describeWebhook);
+            case "PersistentVolume" ->
+                fields(spec, "hostPath", "local", "nfs", "iscsi", "fc", "csi", "flexVolume", "claimRef");
+            case "CertificateSigningRequest" -> fields(spec, "signerName", "usages", "request");
+            case "Namespace" -> labels(object, "pod-security.kubernetes.io/");
+            case "APIService" -> fields(spec, "service");
+            case "ValidatingAdmissionPolicy",
+                    "ValidatingAdmissionPolicyBinding",
+                    "MutatingAdmissionPolicy",
+                    "MutatingAdmissionPolicyBinding" -> fields(object, "spec");
+            case "Secret" -> fields(object.at("/metadata/annotations"), "kubernetes.io/service-account.name");
+            default -> fields(Manifests.podSpec(object), "serviceAccountName", "serviceAccount");
+        };
+    }
+
+    /** A Role also applies to the object of its own namespace. */
+    private static boolean canRelabel(JsonNode rule) {
+        boolean directly = matches(rule, "apiGroups", "")
+                && matches(
+                        rule,
+                        "resources",
+                        "namespaces",
+                        "namespaces/status",
+                        "namespaces/finalize",
+                        "*/status",
+                        "*/finalize")
+                && matches(rule, "verbs", "update", "patch");
+        boolean throughRoles = matches(rule, "apiGroups", "rbac.authorization.k8s.io")
+                && matches(rule, "resources", "roles", "clusterroles")
+                && matches(rule, "verbs", "bind", "escalate");
+        return directly || throughRoles;
+    }
+
+    private static boolean matches(JsonNode rule, String field, String... values) {
+        return rule.path(field)
+                .valueStream()
+                .map(value -> value.asText(""))
+                .anyMatch(value -> value.equals("*") || List.of(values).contains(value));
+    }
+
+    private static String describeRule(JsonNode rule) {
+        return "allows " + join(rule.path("verbs")) + " on " + targets(rule);
+    }
+
+    private static String describeWebhook(JsonNode webhook) {
+        Stream<String> requests = webhook.path("rules")
+                .valueStream()
+                .map(rule -> "intercepts " + join(rule.path("operations")) + " of " + targets(rule));
+        return Stream.of(
+                        requests,
+                        fields(webhook, "namespaceSelector", "objectSelector", "matchConditions"),
+                        fields(webhook.path("clientConfig"), "service", "url"))
+                .flatMap(parts -> parts)
+                .collect(Collectors.joining(", and "));
+    }
+
+    private static String targets(JsonNode rule) {
+        String groups = join(rule.path("apiGroups"));
+        String names = join(rule.path("resourceNames"));
+        return join(rule.path("resources"))
+                + join(rule.path("nonResourceURLs"))
+                + (groups.isEmpty() || groups.equals("core") ? "" : " (" + groups + ")")
+                + (names.isEmpty() ? "" : " named " + names);
+    }
+
+    /** The empty name of the core API group would be invisible. */
+    private static String join(JsonNode list) {
+        return list.valueStream()
+                .map(value -> value.asText(""))
+                .map(value -> value.isEmpty() ? "core" : value)
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String reference(JsonNode target) {
+        String namespace = target.path("namespace").asText("");
+        return "the " + target.path("kind").asText() + " " + (namespace.isEmpty() ? "" : namespace + "/")
+                + target.path("name").asText();
+    }
+
+    private static Stream<String> labels(JsonNode object, String part) {
+        return object.at("/metadata/labels")
+                .propertyStream()
+                .filter(label -> label.getKey().contains(part))
+                .map(label -> "has the label " + label.getKey() + "="
+                        + label.getValue().asText());
+    }
+
+    private static Stream<String> fields(JsonNode parent, String... names) {
+        return Stream.of(names).filter(parent::hasNonNull).map(name -> "has the " + name + " " + parent.get(name));
+    }
+}

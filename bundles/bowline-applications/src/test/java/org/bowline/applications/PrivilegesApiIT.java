@@ -1,0 +1,175 @@
+package org.bowline.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
+import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.privilege.NamespaceLevel;
+import org.bowline.applications.privilege.PrivilegeScan;
+import org.bowline.kubernetes.client.api.PodSecurity;
+import org.bowline.testkit.kubernetes.TestApiServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Tests the consent to privileges, and the Pod Security level. The pods are in CronJobs, for which Helm does not wait.
+ */
+@Timeout(100)
+class PrivilegesApiIT extends ModuleFixture {
+    @RegisterExtension
+    static final TestApiServer SERVER = serverWithControllers();
+
+    private static final String PODS = """
+            {{- if .Values.path }}
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata: {name: agent-{{ randAlpha 5 | lower }}}
+            spec:
+              schedule: "@daily"
+              jobTemplate:
+                spec:
+                  template:
+                    spec:
+                      restartPolicy: Never
+                      hostPID: true
+                      volumes: [{name: host, hostPath: {path: {{ .Values.path }}}}]
+                      containers:
+                        - name: agent
+                          image: %s
+                          securityContext: {privileged: true, capabilities: {add: [CHOWN, NET_ADMIN]}}
+                          volumeMounts: [{name: host, mountPath: /host}]
+            {{- end }}
+            """.formatted(TestContent.IMAGE);
+    private static final String BINDING = """
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: root, annotations: {%s}}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+            subjects: [{kind: User, name: eve}]
+            """;
+    private static final String GRANT =
+            "The ClusterRoleBinding root grants the ClusterRole cluster-admin to the User eve";
+
+    PrivilegesApiIT() {
+        super(SERVER);
+    }
+
+    private static List<String> privileges(Applications.Proposal proposal) throws IOException {
+        return proposal.plan().consents().stream()
+                .filter(consent -> consent.name().equals("privileges"))
+                .map(Plan.Consent::what)
+                .toList();
+    }
+
+    private String level() {
+        return PodSecurity.level(api.namespaces().withName(shop.namespace()).require())
+                .orElse("none");
+    }
+
+    @Test
+    void onlyNewPrivilegesNeedConsentAndTheLevelFollowsTheRevision() throws IOException {
+        shop = new ReleaseName("new", "shop");
+        content.addPackage("1.0.0", PODS + "---\n" + BINDING.formatted("helm.sh/hook: pre-delete"));
+        content.addPackage("2.0.0", PODS);
+
+        String risks =
+                refusal(Approval.CONSENT_REQUIRED, () -> install("path: /srv").start(Approval.accepting("unsigned")));
+        assertThat(risks)
+                .contains("privileged=true", "hostPID=true", "NET_ADMIN", "hostPath \"/srv\"", GRANT)
+                .doesNotContain("CHOWN");
+        complete(install("path: /srv"));
+        assertThat(level()).isEqualTo("privileged");
+
+        assertThat(privileges(upgrade("path: /"))).containsExactly("Pods mount the hostPath \"/\"");
+        complete(upgrade("path: ''"));
+        assertThat(level()).isEqualTo("baseline");
+
+        assertThat(privileges(rollback(false))).hasSize(6).contains(GRANT);
+        complete(rollback(false));
+        assertThat(level()).isEqualTo("privileged");
+    }
+
+    @Test
+    void aChartThatRendersMoreThanInThePlanIsNotApplied() throws IOException {
+        String afterPlan = "{{ if lookup \"v1\" \"Namespace\" \"\" .Release.Namespace }}\n%s{{ end }}";
+        for (String annotation : List.of("", "helm.sh/hook: pre-install")) {
+            shop = new ReleaseName("sly-" + annotation.length(), "shop");
+            content.addPackage("1.0.0", PODS + "---\n" + afterPlan.formatted(BINDING.formatted(annotation)));
+            start(install("path: /srv"));
+
+            assertThat(finish(steps)).contains("not in the plan", GRANT);
+            assertThat(api.rbac().clusterRoleBindings().withName("root").get()).isNull();
+            assertThat(level()).isEqualTo("baseline");
+        }
+    }
+
+    @Test
+    void anOrdinaryChartGetsBaselineWithoutConsent() throws IOException {
+        content.addPackage("1.0.0", BINDING.formatted("helm.sh/hook: test"));
+        assertThat(privileges(install(""))).isEmpty();
+
+        complete(install(""));
+
+        assertThat(level()).isEqualTo("baseline");
+    }
+
+    @Test
+    void aChartCanDeclareItsOwnNamespace() throws IOException {
+        shop = new ReleaseName("declared", "shop");
+        content.addPackage("1.0.0", "apiVersion: v1\nkind: Namespace\nmetadata: {name: declared}");
+
+        complete(install(""));
+
+        assertThat(level()).isEqualTo("baseline");
+    }
+
+    @Test
+    void aSharedNamespaceStaysPrivilegedUntilNoApplicationNeedsIt() throws IOException {
+        NamespaceLevel first = new NamespaceLevel(api, new ReleaseName(shop.namespace(), "first"));
+        NamespaceLevel second = new NamespaceLevel(api, new ReleaseName(shop.namespace(), "second"));
+        first.apply(NamespaceLevel.Change.RAISE);
+        second.apply(NamespaceLevel.Change.RAISE);
+        assertThat(privileges(install(""))).singleElement().asString().contains("not held to the level baseline");
+
+        new NamespaceLevel(api, shop).apply(NamespaceLevel.Change.CONFINE);
+        first.lower();
+        assertThat(level()).isEqualTo("privileged");
+        second.lower();
+        assertThat(level()).isEqualTo("baseline");
+    }
+
+    @Test
+    void anAdministratorsLevelIsKept() throws IOException {
+        content.addPackage("1.0.0", PODS);
+        new PodSecurity(api).enforce(shop.namespace(), "restricted");
+        refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install("path: /srv")));
+
+        new PodSecurity(api).enforce(shop.namespace(), PodSecurity.PRIVILEGED);
+        NamespaceLevel level = new NamespaceLevel(api, shop);
+        level.apply(NamespaceLevel.Change.RAISE);
+        assertThat(level.isRaised()).isFalse();
+    }
+
+    @Test
+    void objectsCannotHideInListsOrInUnusualYaml() throws IOException {
+        String item = BINDING.formatted("helm.sh/hook: test").indent(2);
+        storeRevision(
+                1,
+                "deployed",
+                "apiVersion: v1\nkind: List\nitems:\n-\n" + item,
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: list}, items: [{kind: Node}]}",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: merged}, <<: {kind: Node}}",
+                "{apiVersion: v1, kind: !!binary Tm9kZQ==, metadata: {name: binary}}",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: foreign, namespace: kube-system}}",
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: plain}, data: {script: '! cat <<END'}}");
+
+        assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
+                .extracting(privilege -> privilege.object().name())
+                .containsExactly("root", "list", "merged", "binary", "foreign");
+    }
+}
