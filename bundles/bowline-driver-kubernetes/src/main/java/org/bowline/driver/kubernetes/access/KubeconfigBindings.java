@@ -38,7 +38,7 @@ public record KubeconfigBindings(KubernetesClient api) {
     /**
      * Checks the namespaces of a new kubeconfig. If it may write, those without a Pod Security level get baseline.
      *
-     * @return a warning for each namespace that was changed
+     * @return a warning for each namespace that was changed, and for each way out of the namespaces
      * @throws RefusedException {@code REQUEST_INVALID} or {@code namespace-privileged}; nothing is changed then
      */
     public List<String> prepareNamespaces(Grant grant) throws IOException {
@@ -60,12 +60,29 @@ public record KubeconfigBindings(KubernetesClient api) {
                 unlabelled.add(name);
             }
         }
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(boundServiceAccounts(grant));
         for (String name : unlabelled) {
             new PodSecurity(api).enforce(name, PodSecurity.BASELINE);
             warnings.add("The namespace " + name + " now enforces the Pod Security level baseline.");
         }
         return warnings;
+    }
+
+    /** Whoever can create a pod in a namespace can use its service accounts. */
+    private List<String> boundServiceAccounts(Grant grant) throws IOException {
+        if (!grant.canWrite() || grant.namespaces().isEmpty()) {
+            return List.of();
+        }
+        Predicate<Subject> usable = subject ->
+                subject.getKind().equals("ServiceAccount") && grant.namespaces().contains(subject.getNamespace());
+        return ApiCalls.list(
+                        api.rbac().clusterRoleBindings(),
+                        binding -> binding.getSubjects().stream().anyMatch(usable))
+                .stream()
+                .map(binding -> "Through a service account, the holder can also use the role %s in the whole cluster."
+                        .formatted(binding.getRoleRef().getName()))
+                .distinct()
+                .toList();
     }
 
     /** Creates the bindings of a kubeconfig whose namespaces have just been prepared. */

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -116,6 +117,19 @@ class KubeconfigsApiIT {
         awaitStatus(403, () -> user.resource(record).delete());
         assertThatThrownBy(() -> new PodSecurity(user).enforce(shop, PodSecurity.PRIVILEGED))
                 .hasMessageContaining("403");
+
+        api.resource(new ClusterRoleBindingBuilder()
+                        .withNewMetadata()
+                        .withName("operator")
+                        .endMetadata()
+                        .withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", "cluster-admin")
+                        .addNewSubject("", "ServiceAccount", "operator", shop)
+                        .build())
+                .create();
+        assertThat(bindings.prepareNamespaces(grant("edit", shop)))
+                .singleElement()
+                .asString()
+                .contains("cluster-admin");
 
         new PodSecurity(api).enforce(shop, PodSecurity.PRIVILEGED);
         reconcile(site.list());
