@@ -2,12 +2,14 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.ExternalProgram;
+import org.bowline.itests.Rest;
 import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -54,7 +56,7 @@ class ChartCasesLongIT extends ApplicationScenario {
     private String install(int exitCode, String name, String values) throws Exception {
         return shell(
                 exitCode,
-                "app:install kinds:1.0.0 --name " + name + " --timeout 30 --accept unsigned -y --values -",
+                "app:install kinds:1.0.0 --name " + name + " --timeout 30 --accept unsigned,privileges -y --values -",
                 values);
     }
 
@@ -107,7 +109,7 @@ class ChartCasesLongIT extends ApplicationScenario {
         uploadChart("2.0.0", "size: {type: integer}, colour: {type: string}");
         String queue = "objects: [{apiVersion: example.com/v1, kind: Queue, metadata: {name: orders}, colour: red}]";
 
-        assertThat(shell(0, "app:upgrade set --to 2.0.0 --accept unsigned -y --values -", queue))
+        assertThat(shell(0, "app:upgrade set --to 2.0.0 --accept unsigned,privileges -y --values -", queue))
                 .contains("queues.example.com");
 
         upgrade(0, "daemon", "hook: ''");
@@ -134,5 +136,54 @@ class ChartCasesLongIT extends ApplicationScenario {
                     metadata: {name: site}
                     spec: {ingressClassName: nginx, defaultBackend: {service: {name: web, port: {number: 80}}}}""";
         assertThat(shell(0, "app:upgrade daemon --dry-run --values -", ingress)).contains("IngressClass nginx");
+    }
+
+    @Test
+    @Order(6)
+    void aPrivilegedPodNeedsConsentAndLocksOutTheEditorsOfItsNamespace() throws Exception {
+        Path editor = save(
+                "editor.conf",
+                shell(edge(1), "kubernetes:kubeconfig-create vendor --role edit --namespace daemon --expires-in 1h"));
+        String listPods = read(editor, edge(1), "namespaces/daemon/pods");
+        eventually(() -> assertThat(kubectl(listPods)).contains("PodList"));
+        awaitFailure("--kubeconfig=" + editor + " -n daemon run root --image=none --privileged", "PodSecurity");
+        awaitFailure("--kubeconfig=" + editor + " -n daemon delete secrets -l owner=helm", "Helm release");
+        String pod = """
+                objects:
+                  - apiVersion: v1
+                    kind: Pod
+                    metadata: {name: root}
+                    spec:
+                      hostPID: true
+                      terminationGracePeriodSeconds: 1
+                      containers: [{name: main, image: '%s', command: [/bin/busybox, sleep, '600']}]""".formatted(
+                        get("daemonsets -n daemon").findValue("image").asText().replaceFirst("@.*", ""));
+
+        assertThat(upgrade(REFUSED, "daemon", pod)).contains("hostPID=true");
+        shell(0, "app:upgrade daemon --accept unsigned,privileges -y --values -", pod);
+        awaitFailure(listPods, "Forbidden");
+        assertThat(shell(0, "kubernetes:kubeconfigs")).contains("No access to daemon");
+
+        upgrade(0, "daemon", "objects: []");
+        eventually(() -> assertThat(kubectl(listPods)).contains("PodList"));
+    }
+
+    @Test
+    @Order(7)
+    void aKubeconfigEndsWithItsTokenDespiteABindingOfItsOwn() throws Exception {
+        JsonNode token = rest().post("/tokens", Map.of("name", "ci", "role", "deployer"));
+        Rest deployer = new Rest(
+                "https://" + site.virtualIp() + ":" + edge(1).files().ui(),
+                token.path("token").asText());
+        JsonNode issued = deployer.post("/kubernetes/kubeconfigs", Map.of("name", "pipeline"));
+        Path admin = save("admin.conf", issued.path("kubeconfig").asText());
+        kubectl("--kubeconfig=%s create clusterrolebinding own --clusterrole=cluster-admin --user=bowline:kubeconfig:%s"
+                .formatted(admin, issued.path("id").asText()));
+
+        rest().delete("/tokens/" + token.path("id").asText());
+
+        awaitFailure(read(admin, edge(1), "secrets"), "access-was-revoked");
+        assertThat(rest().get("/kubernetes/kubeconfigs").findValuesAsText("name"))
+                .containsExactly("laptop", "vendor");
     }
 }
