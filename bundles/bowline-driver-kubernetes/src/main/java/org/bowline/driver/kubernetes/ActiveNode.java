@@ -305,23 +305,30 @@ final class ActiveNode implements PathChecks.Source {
 
     /** Throws while a node that is not lost must stay until its replacement has joined. */
     void checkExpel(Peer leaving, List<Cluster.Node> nodes) throws IOException {
-        if (!network.lost().contains(leaving) && NodeRemoval.waitsForReplacement(leaving, nodes, spec, reports())) {
+        if (isLinked(leaving)
+                && !network.lost().contains(leaving)
+                && NodeRemoval.waitsForReplacement(leaving, nodes, spec, reports())) {
             throw new IOException("Waiting for the nodes that are joining");
         }
     }
 
     /** Drains another node, and removes it from etcd and from Kubernetes. Throws while it has to wait. */
     void expel(Peer leaving, NodeRemoval removal) throws IOException {
-        boolean linked = group.view().member(leaving.host()).isPresent(); // a stolen host is never waited for
+        boolean linked = isLinked(leaving); // a stolen host is never waited for
         if (linked && !network.lost().contains(leaving)) {
             removal.drain(leaving, node.connection().client());
         }
         NodeRemoval.removeForgottenMembers(node.etcd(), hosts());
         node.etcd().remove(spec.etcdPeerUrl(leaving));
-        removal.unregister(leaving, node.connection().client());
-        if (!linked) {
-            removal.deletePods(leaving, node.connection().client());
+        if (linked) {
+            removal.unregister(leaving, node.connection().client());
+        } else {
+            removal.cleanUpUnlinked(leaving, node.connection().client());
         }
+    }
+
+    private boolean isLinked(Peer peer) {
+        return group.view().member(peer.host()).isPresent();
     }
 
     PathChecks checks() {

@@ -121,8 +121,21 @@ public final class NodeRemoval {
         });
     }
 
+    /**
+     * Tries once to delete the Node object and the pods of an unlinked host. A failure must not delay the key rotation:
+     * its cause may be a webhook that ran on that host. {@link NodeObjects} and Kubernetes' pod garbage collector
+     * retry.
+     */
+    public void cleanUpUnlinked(Peer leaving, KubernetesClient api) {
+        try {
+            Attempts.runAll(List.of(() -> unregister(leaving, api), () -> deletePods(leaving, api)));
+        } catch (IOException e) {
+            LOG.warn("Cannot delete node {} or its pods yet: {}", leaving.name(), e.getMessage());
+        }
+    }
+
     /** Deletes a node's pods without waiting for its kubelet. That also invalidates their service account tokens. */
-    public void deletePods(Peer leaving, KubernetesClient api) throws IOException {
+    void deletePods(Peer leaving, KubernetesClient api) throws IOException {
         List<Pod> pods = ApiCalls.get(() -> api.pods()
                 .inAnyNamespace()
                 .withField("spec.nodeName", leaving.name())

@@ -86,6 +86,18 @@ class NodeLossApiIT {
     }
 
     @Test
+    void aPodThatCannotBeDeletedDoesNotKeepAnUnlinkedHostInTheCluster() {
+        KubernetesClient denying = beforeEachChange(() -> {
+            throw new KubernetesClientException("denied");
+        });
+
+        new NodeRemoval(new Kubectl(Path.of("unused"), SERVER.kubeconfig())).cleanUpUnlinked(WORKER, denying);
+
+        assertThat(api.resource(node).get()).isNull();
+        assertThat(api.resource(affected).get()).isNotNull();
+    }
+
+    @Test
     void onlyThePodsOfALostHostStopReceivingTraffic() throws IOException {
         for (int i = 0; i < 10; i++) {
             createSlice("first-page-" + i);
