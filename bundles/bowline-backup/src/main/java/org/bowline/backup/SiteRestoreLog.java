@@ -1,12 +1,14 @@
 package org.bowline.backup;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -16,6 +18,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.Identity;
 import org.bowline.api.operation.Operations;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.operation.ActingNode;
 import org.bowline.base.operation.FileRunStore;
@@ -24,6 +27,7 @@ import org.bowline.base.operation.OperationType;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.RunStore;
 import org.bowline.base.operation.Step;
+import org.bowline.base.process.FileTree;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -60,8 +64,11 @@ public final class SiteRestoreLog extends OperationLog<RestoreState> implements 
     static void stage(Path data, HostId host, RestoreState state, boolean keepKeys, Actor actor) throws IOException {
         if (!keepKeys) {
             Path marker = data.resolve(Clusters.DISCARD_SECRET);
-            Files.createDirectories(marker.getParent());
-            Files.write(marker, new byte[0]);
+            Path directory = Files.createDirectories(marker.getParent());
+            String restored = FileTree.children(directory).stream()
+                    .map(file -> file.getFileName() + "\n")
+                    .collect(Collectors.joining());
+            AtomicFiles.replace(marker, restored.getBytes(StandardCharsets.UTF_8));
         }
         String id = "site-restore-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
         new OperationLog<>(new Type(), store(data), ActingNode.thisHost(host))

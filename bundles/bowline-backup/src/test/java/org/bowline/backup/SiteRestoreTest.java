@@ -107,12 +107,15 @@ class SiteRestoreTest {
 
     @Test
     void theSecretIsDiscardedAndANodeIsUnlinkedBeforeTheClusterIsNeeded() throws IOException {
+        restored.write("data/cluster/edge.secret", "old");
         stage();
 
         runUntil(steps, run -> group.view().hasSingleMember());
 
         assertThat(changes).isEmpty();
-        assertThat(restored.host.data().resolve(Clusters.DISCARD_SECRET)).exists();
+        assertThat(restored.host.data().resolve(Clusters.DISCARD_SECRET))
+                .content()
+                .contains("edge.secret\n");
     }
 
     @Test

@@ -111,7 +111,7 @@ class SecretRotationTest extends RotationScenario {
         for (TestAgent lost : List.of(b, c, d)) {
             a.group.commit(Commit.of(Actor.SYSTEM, new Change.Expel(lost.id(), 0)));
         }
-        Files.createFile(base.resolve("a").resolve(Clusters.DISCARD_SECRET));
+        Files.writeString(base.resolve("a").resolve(Clusters.DISCARD_SECRET), stored(a).id() + ".secret\n");
         a.driver.secrets.clear();
         fleet.freezeClock();
 

@@ -30,7 +30,8 @@ public interface Clusters {
     /**
      * A marker file, relative to the data directory. If a restore creates it, and the driver can rotate its keys, the
      * host discards the restored cluster secret before its role starts. Unless another node has that secret, the
-     * cluster gets a new one.
+     * cluster gets a new one. The marker lists the names of the restored files in its directory, one per line, so that
+     * it never applies to a cluster that is created later.
      *
      * @since 4.0
      */

@@ -146,7 +146,9 @@ public record ClusterSecrets(Path folder, ClusterSlices slices, Peers peers) {
     void discardIfRequested(String cluster, RoleDriver driver) throws IOException {
         StateFile marker = new StateFile(folder.resolve(ClusterBackupPart.DISCARD_SECRET));
         if (Files.exists(marker.path())) {
-            if (driver.planKeyRotation().isPresent()) {
+            boolean restored =
+                    Files.readAllLines(marker.path()).stream().anyMatch(name -> name.startsWith(cluster + "."));
+            if (restored && driver.planKeyRotation().isPresent()) {
                 forget(cluster);
             }
             marker.delete();
