@@ -30,14 +30,36 @@ class SecretRotationTest extends RotationScenario {
     }
 
     @Test
-    void aRotationExcludesOtherChangesUntilEveryReachableNodeIsDone() throws IOException {
-        d.driver.rotation = Optional.of("Trusting the new keys");
+    void aWorkerCannotKeepARotationOpenButIsReported() throws IOException {
+        d.driver.rotation = Optional.of("Never finishing");
+        a.change(ROTATE);
+        awaitNewSecret(Set.of(first), a, b, c, d);
+
+        soon(() -> assertThat(a.view().cluster().orElseThrow().degraded()).contains("d still has to replace its keys"));
+        assertThat(stored(a).rotation().unfinished()).isFalse();
+    }
+
+    @Test
+    void aFailedNodeCanBeRestartedDuringARotation() throws IOException {
+        c.driver.rotation = Optional.of("Trusting the new keys");
+        c.driver.broken = true;
+        a.change(ROTATE);
+        soon(() -> assertThat(c.clusters().role()).map(RoleState::state).contains(RoleState.State.FAILED));
+
+        a.change(new ClusterChange.Restart(c.id()));
+
+        soon(() -> assertThat(c.driver.calls).contains("stopped"));
+    }
+
+    @Test
+    void aRotationExcludesOtherChangesUntilTheControlPlaneIsDone() throws IOException {
+        c.driver.rotation = Optional.of("Trusting the new keys");
         b.change(ROTATE);
         awaitNewSecret(Set.of(first), a, b, c, d);
 
         soon(() -> assertThat(operation(b).steps())
                 .extracting(Operation.Step::message)
-                .containsExactly("", "", "", "Trusting the new keys"));
+                .containsExactly("", "", "Trusting the new keys", ""));
         assertThat(operation(b).finished()).isFalse();
         assertThat(b.view().settled()).isFalse();
         refused(Cancellation.REFUSED, () -> b.clusters().cancel(operation(b).id(), TestAgent.ADMIN));
@@ -49,7 +71,7 @@ class SecretRotationTest extends RotationScenario {
             refused(KeyPlans.BUSY, () -> b.change(other));
         }
 
-        b.change(new ClusterChange.Remove(d.id()));
+        b.change(new ClusterChange.Remove(c.id()));
         awaitCompletion(b);
     }
 

@@ -40,11 +40,12 @@ class StolenHostTest extends RotationScenario {
 
     @Test
     void aSecondTheftDuringTheRotationCausesAnotherOne() throws IOException {
-        d.driver.rotation = Optional.of("Never finishing");
+        b.driver.rotation = Optional.of("Never finishing");
         a.change(new ClusterChange.Remove(c.id(), true));
         String second = awaitNewSecret(Set.of(first), a, b, d);
 
         a.change(new ClusterChange.Remove(d.id(), true));
+        b.driver.rotation = Optional.empty();
 
         String third = awaitNewSecret(Set.of(first, second), a, b);
         awaitCompletion(a);

@@ -172,6 +172,9 @@ public interface RoleDriver {
      * keys that were made for the secret of the last reconciled {@link Assignment}. It is called after each
      * {@link #reconcile}. Must not block.
      *
+     * <p>A rotation ends once the result is empty on all reachable control-plane nodes, so those should wait for the
+     * workers, for a limited time.
+     *
      * @since 4.0
      */
     default Optional<String> keyRotation() {

@@ -22,7 +22,7 @@ public record RotationProgress(boolean requested, boolean running, long generati
         return new RotationProgress(true, running, generation);
     }
 
-    /** Returns a copy in which all reachable nodes have replaced their keys. */
+    /** Returns a copy in which all reachable control-plane nodes have replaced their keys. */
     public RotationProgress finish() {
         return new RotationProgress(requested, false, generation);
     }

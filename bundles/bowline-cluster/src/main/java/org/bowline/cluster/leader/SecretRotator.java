@@ -1,5 +1,6 @@
 package org.bowline.cluster.leader;
 
+import org.bowline.api.cluster.NodeRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits new cluster secrets on the acting host, and ends a rotation once all reachable nodes have followed. It also
+ * Commits new cluster secrets on the acting host, and ends a rotation once the control plane has followed. It also
  * replaces a secret that no node can provide, or that a takeover has brought back. Confined to the reconcile thread.
  */
 final class SecretRotator {
@@ -98,9 +99,9 @@ final class SecretRotator {
                     "the previous one is unavailable");
             return true;
         }
-        if (rotation.running() && allHaveRotated(cluster, hosts)) {
+        if (rotation.running() && hasControlPlaneRotated(cluster, hosts)) {
             commit(snapshot, cluster.withRotation(rotation.finish()));
-            LOG.info("All reachable nodes of cluster {} have replaced their keys", cluster.name());
+            LOG.info("Cluster {} has replaced its keys", cluster.name());
             return true;
         }
         return false;
@@ -136,10 +137,13 @@ final class SecretRotator {
                         .isPresent();
     }
 
-    private static boolean allHaveRotated(Cluster cluster, RoleReports hosts) {
-        return cluster.nodes().stream()
+    /** The driver decides how long its control plane waits for a worker, so no worker can keep a rotation open. */
+    private static boolean hasControlPlaneRotated(Cluster cluster, RoleReports hosts) {
+        List<Node> awaited = cluster.nodes().stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                 .filter(node -> node.stage() != Stage.WAITING && hosts.reachable(node.host()))
-                .allMatch(node -> hosts.keyRotation(cluster, node.host()).isEmpty());
+                .toList();
+        return !awaited.isEmpty() && awaited.stream().allMatch(node -> hosts.keyRotation(cluster, node.host()).isEmpty());
     }
 
     private void renew(Snapshot snapshot, RotationProgress next, String cause) throws IOException {

@@ -187,6 +187,12 @@ public final class ClusterChangeChecks {
         return reachable(node.host()) && state == RoleState.State.STARTING;
     }
 
+    boolean hasFailed(Cluster cluster, HostId host) {
+        return reports.report(host)
+                .filter(report -> report.is(cluster.id(), RoleState.State.FAILED))
+                .isPresent();
+    }
+
     boolean reachable(HostId host) {
         HostRow row = rows.get(host);
         return row != null && !row.health().state().equals("unreachable");

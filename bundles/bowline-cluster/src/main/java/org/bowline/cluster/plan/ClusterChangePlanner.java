@@ -102,9 +102,10 @@ public final class ClusterChangePlanner {
             return refused();
         }
         Cluster cluster = snapshot.cluster().get();
-        addMissing("", KeyPlans.conflict(cluster, change));
+        KeyPlans keys = new KeyPlans(snapshot, checks, queries.drivers());
+        addMissing("", keys.conflict(cluster, change));
         if (change instanceof ClusterChange.RotateKeys) {
-            data = new KeyPlans(snapshot, checks, queries.drivers()).rotation(cluster);
+            data = keys.rotation(cluster);
             return draft(cluster.withRotation(cluster.rotation().request()), List.of(), PlanTexts.Texts.NONE);
         }
         if (change instanceof ClusterChange.Add add) {

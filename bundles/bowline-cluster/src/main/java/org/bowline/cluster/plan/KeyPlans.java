@@ -38,11 +38,16 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
             "The group has no quorum without the stolen host",
             "Start the other control-plane nodes. If there are none, disconnect the stolen host, recover the cluster on this host, and try again.");
 
-    /** Refuses the changes that restart nodes while a rotation does. An upgrade that delays a rotation may continue. */
-    static Optional<Reason> conflict(Cluster cluster, ClusterChange change) {
+    /**
+     * Refuses the changes that restart nodes while a rotation does. An upgrade that delays a rotation may continue, and
+     * a failed node may be restarted, because the rotation may be waiting for it.
+     */
+    Optional<Reason> conflict(Cluster cluster, ClusterChange change) {
         boolean rotating = cluster.rotation().running()
                 || (cluster.rotation().requested() && cluster.upgrading().isEmpty());
-        boolean allowed = change instanceof ClusterChange.Add || change instanceof ClusterChange.Departure;
+        boolean allowed = change instanceof ClusterChange.Add
+                || change instanceof ClusterChange.Departure
+                || (change instanceof ClusterChange.Restart restart && checks.hasFailed(cluster, restart.node()));
         return rotating && !allowed
                 ? Optional.of(new Reason(BUSY, "The keys of " + cluster.name() + " are being rotated"))
                 : Optional.empty();
