@@ -267,7 +267,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
             guard.check(view(snapshot));
             Draft draft = draft(snapshot, change);
             approval.check(trust.review(snapshot, draft, actor));
-            return writer.commit(draft.next().orElseThrow(), draft.otherChanges(slices), draft.preconditions(), actor);
+            Cluster desired = snapshot.withAddresses(draft.next().orElseThrow());
+            return writer.commit(desired, draft.otherChanges(slices), draft.preconditions(), actor);
         });
         audit.call(
                 actor,

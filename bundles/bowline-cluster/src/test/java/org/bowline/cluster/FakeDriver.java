@@ -24,6 +24,7 @@ final class FakeDriver implements RoleDriver {
     static final String NAME = "fake";
 
     final List<String> calls = new CopyOnWriteArrayList<>();
+    final List<Assignment.Peer> expelled = new CopyOnWriteArrayList<>();
     volatile Optional<Assignment> running = Optional.empty();
     volatile boolean broken;
     volatile Set<Digest> bad = Set.of(); // versions that fail to start
@@ -137,6 +138,7 @@ final class FakeDriver implements RoleDriver {
             onFailedExpel.run();
             throw new IOException("cannot expel " + node.name());
         }
+        expelled.add(node);
         calls.add("expel " + node.name());
     }
 

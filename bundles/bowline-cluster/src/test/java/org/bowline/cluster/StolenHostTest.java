@@ -2,18 +2,36 @@ package org.bowline.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.cluster.Fleet.refused;
+import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
 import org.bowline.cluster.plan.KeyPlans;
 import org.junit.jupiter.api.Test;
 
 class StolenHostTest extends RotationScenario {
+    @Test
+    void anUnlinkedHostIsExpelledWithItsLastAddress() throws IOException {
+        Assignment.Peer stolen = c.driver.running.orElseThrow().self();
+        Assignment.Peer lost = d.driver.running.orElseThrow().self();
+
+        a.change(new ClusterChange.Remove(c.id(), true));
+        a.group.commit(Commit.of(Actor.SYSTEM, new Change.Expel(d.id(), 0))); // as a site restore does
+        a.change(new ClusterChange.Remove(d.id()));
+
+        soon(() -> assertThat(a.driver.expelled).contains(stolen, lost));
+        assertThat(stolen.address()).isNotEmpty();
+    }
+
     @Test
     void aStolenHostIsUnlinkedAtOnceAndTheSecretChangesOnlyAfterItHasLeft() throws IOException {
         String hash = stored(b).secretHash();

@@ -149,6 +149,7 @@ public record Cluster(
      * @param number the lowest number, starting at 0, that no other node had when this node was added; never changes
      * @param evacuating whether the node is leaving, but must not be expelled until the {@link ClusterStorage} has
      *     moved its data
+     * @param lastAddress the host's last known address, which is needed to expel the node after an unlink
      */
     public record Node(
             HostId host,
@@ -160,21 +161,56 @@ public record Cluster(
             int restarts,
             String name,
             int number,
-            boolean evacuating) {
+            boolean evacuating,
+            String lastAddress) {
+        public Node {
+            lastAddress = Objects.requireNonNullElse(lastAddress, "");
+        }
+
+        /** Creates a node whose address has not been recorded yet. */
+        public Node(
+                HostId host,
+                long link,
+                NodeRole role,
+                boolean first,
+                Stage stage,
+                String why,
+                int restarts,
+                String name,
+                int number,
+                boolean evacuating) {
+            this(host, link, role, first, stage, why, restarts, name, number, evacuating, "");
+        }
+
+        /** Returns a copy with the given last known address. */
+        public Node withLastAddress(String address) {
+            return new Node(host, link, role, first, stage, why, restarts, name, number, evacuating, address);
+        }
+
         /** Returns a copy that is leaving, with or without an evacuation. */
         public Node leaving(boolean evacuate) {
-            return new Node(host, link, role, first, Stage.LEAVING, "", restarts, name, number, evacuate);
+            return new Node(host, link, role, first, Stage.LEAVING, "", restarts, name, number, evacuate, lastAddress);
         }
 
         /** Returns a copy with the given stage and failure reason. */
         public Node withStage(Stage next, String reason) {
             return new Node(
-                    host, link, role, first, next, reason, restarts, name, number, evacuating && next == Stage.LEAVING);
+                    host,
+                    link,
+                    role,
+                    first,
+                    next,
+                    reason,
+                    restarts,
+                    name,
+                    number,
+                    evacuating && next == Stage.LEAVING,
+                    lastAddress);
         }
 
         /** Returns a copy with the restart count incremented. */
         public Node restarted() {
-            return new Node(host, link, role, first, stage, why, restarts + 1, name, number, evacuating);
+            return new Node(host, link, role, first, stage, why, restarts + 1, name, number, evacuating, lastAddress);
         }
 
         /** Returns whether this is a control-plane node that is not leaving. */

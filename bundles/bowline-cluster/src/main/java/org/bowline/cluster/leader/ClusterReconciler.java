@@ -157,7 +157,7 @@ public final class ClusterReconciler {
         }
         Optional<RoleDriver> driver = drivers.find(cluster.provider().driver());
         boolean atOnce = driver.filter(found -> !found.joinsInOrder()).isPresent();
-        Cluster next = transitions.caughtUp(atOnce);
+        Cluster next = snapshot.withAddresses(transitions.caughtUp(atOnce));
         if (!next.equals(cluster)) {
             commit(snapshot, slices.put(next));
             return Duration.ZERO;
@@ -292,7 +292,7 @@ public final class ClusterReconciler {
     /** Removes the node from the workload, using this host's driver. */
     private void expel(Snapshot snapshot, Node node, Optional<Assignment> local) throws IOException {
         try {
-            driver(snapshot).expel(require(snapshot, local), snapshot.peer(node));
+            driver(snapshot).expel(require(snapshot, local), snapshot.leavingPeer(node));
         } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
         }

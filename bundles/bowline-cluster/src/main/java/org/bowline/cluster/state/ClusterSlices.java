@@ -101,6 +101,24 @@ public final class ClusterSlices {
             return new Assignment.Peer(node.host(), node.name(), address(node.host()), node.role(), node.number());
         }
 
+        /** Returns the peer to expel. Unlike {@link #peer}, it has an address even if its host is unlinked. */
+        public Assignment.Peer leavingPeer(Cluster.Node node) {
+            return new Assignment.Peer(node.host(), node.name(), lastAddress(node), node.role(), node.number());
+        }
+
+        /** Returns a copy of the cluster that records the current address of each linked node. */
+        public Cluster withAddresses(Cluster cluster) {
+            List<Cluster.Node> nodes = cluster.nodes().stream()
+                    .map(node -> node.withLastAddress(lastAddress(node)))
+                    .toList();
+            return cluster.with(cluster.phase(), nodes);
+        }
+
+        private String lastAddress(Cluster.Node node) {
+            String current = address(node.host());
+            return current.isEmpty() ? node.lastAddress() : current;
+        }
+
         /** Whether this host is a voter and has not been superseded by a takeover. */
         public boolean canCommit() {
             return view.voter() && view.challenge().isEmpty();
