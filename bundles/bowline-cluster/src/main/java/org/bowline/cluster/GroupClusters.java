@@ -172,8 +172,8 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         choices = new WorkloadChoices(() -> drivers, catalog::items);
         hostRole = new RoleReconciler(slices, presence, audit, availableDrivers, secrets, folder, nanos);
         ActingHostFailover failover = new ActingHostFailover(writer, GroupClusters::newId, nanos);
-        ClusterReconciler reconciler =
-                new ClusterReconciler(writer, presence, availableDrivers, failover, hostRole, joinTimeout, nanos);
+        ClusterReconciler reconciler = new ClusterReconciler(
+                writer, presence, availableDrivers, failover, hostRole, audit, joinTimeout, nanos);
         hostRounds = new ReconcileLoop("bowline-cluster", this::hostRound);
         leaderRounds = new ReconcileLoop("bowline-cluster-lead", reconciler::round);
     }

@@ -125,6 +125,7 @@ class SecretRotationTest extends RotationScenario {
 
         awaitNewSecret(Set.of(first, second), c, d);
         assertThat(d.driver.secrets).doesNotContain(first);
+        soon(() -> assertThat(c.audit.events().toString()).contains("cluster.rotate-keys", "d reports"));
     }
 
     @Test
@@ -133,7 +134,8 @@ class SecretRotationTest extends RotationScenario {
         for (TestAgent lost : List.of(b, c, d)) {
             a.group.commit(Commit.of(Actor.SYSTEM, new Change.Expel(lost.id(), 0)));
         }
-        Files.writeString(base.resolve("a").resolve(Clusters.DISCARD_SECRET), stored(a).id() + ".secret\n");
+        Files.writeString(
+                base.resolve("a").resolve(Clusters.DISCARD_SECRET), stored(a).id() + ".secret\n");
         a.driver.secrets.clear();
         fleet.freezeClock();
 

@@ -5,11 +5,11 @@ package org.bowline.api.cluster;
  *
  * @param requested whether a new secret has yet to be committed
  * @param running whether the nodes are replacing their keys to match the current secret
- * @param generation the generation of the group in which the secret was last replaced; 1 if it never was
+ * @param generation the generation of the group in which the secret was created
  * @since 4.0
  */
 public record RotationProgress(boolean requested, boolean running, long generation) {
-    /** The state of a cluster that has its first secret. */
+    /** The state of a cluster that has its first secret, in the group's first generation. */
     public static final RotationProgress NONE = new RotationProgress(false, false, 1);
 
     /** Returns whether a rotation is requested or running. */

@@ -10,6 +10,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Stage;
+import org.bowline.api.cluster.RotationProgress;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Group;
@@ -31,7 +32,7 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
     public Cluster commit(Cluster desired, List<Change> others, List<Precondition> preconditions, Actor actor)
             throws IOException {
         boolean isNew = desired.secretHash().isEmpty();
-        Cluster next = isNew ? desired.withSecret(secrets.create(desired.id())) : desired;
+        Cluster next = isNew ? withFirstSecret(desired) : desired;
         List<Change> changes = new ArrayList<>();
         changes.add(slices.put(next));
         changes.addAll(others);
@@ -44,6 +45,12 @@ public record ClusterWriter(Group group, ClusterSlices slices, ClusterSecrets se
             throw e;
         }
         return next;
+    }
+
+    /** Records the generation, because only a later takeover can bring back a replaced secret. */
+    private Cluster withFirstSecret(Cluster cluster) throws IOException {
+        return cluster.withSecret(secrets.create(cluster.id()))
+                .withRotation(new RotationProgress(false, false, group.view().generation()));
     }
 
     /** Resets the nodes to their initial stages: the given host bootstraps the cluster and the others wait to join. */

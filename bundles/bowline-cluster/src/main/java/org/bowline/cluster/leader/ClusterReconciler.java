@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
@@ -80,11 +81,12 @@ public final class ClusterReconciler {
             RoleDrivers drivers,
             ActingHostFailover failover,
             RoleReconciler hostRole,
+            Audit audit,
             Duration joinTimeout,
             LongSupplier nanos) {
         this.group = writer.group();
         this.slices = writer.slices();
-        this.rotator = new SecretRotator(writer, drivers, hostRole, joinTimeout, nanos);
+        this.rotator = new SecretRotator(writer, drivers, hostRole, audit, joinTimeout, nanos);
         this.handovers = new Handovers(drivers, nanos);
         this.presence = presence;
         this.drivers = drivers;

@@ -1,18 +1,21 @@
 package org.bowline.cluster.leader;
 
-import org.bowline.api.cluster.NodeRole;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
+import org.bowline.api.audit.Audit;
+import org.bowline.api.audit.AuditEvent;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Stage;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RotationProgress;
 import org.bowline.api.group.Group;
+import org.bowline.api.identity.HostId;
 import org.bowline.cluster.host.ClusterWriter;
 import org.bowline.cluster.host.RoleDrivers;
 import org.bowline.cluster.host.RoleReconciler;
@@ -31,6 +34,7 @@ final class SecretRotator {
     private final ClusterWriter writer;
     private final RoleDrivers drivers;
     private final RoleReconciler hostRole;
+    private final Audit audit;
     private final Duration patience;
     private final Timer delayed;
     private final Timer missing;
@@ -56,10 +60,16 @@ final class SecretRotator {
 
     /** @param patience how long a rotation waits for nodes to join and for volumes to be restored */
     SecretRotator(
-            ClusterWriter writer, RoleDrivers drivers, RoleReconciler hostRole, Duration patience, LongSupplier nanos) {
+            ClusterWriter writer,
+            RoleDrivers drivers,
+            RoleReconciler hostRole,
+            Audit audit,
+            Duration patience,
+            LongSupplier nanos) {
         this.writer = writer;
         this.drivers = drivers;
         this.hostRole = hostRole;
+        this.audit = audit;
         this.patience = patience;
         this.delayed = new Timer(nanos);
         this.missing = new Timer(nanos);
@@ -90,13 +100,16 @@ final class SecretRotator {
         }
         // A stolen node cannot be expelled until the driver runs, and the driver needs a secret.
         boolean started = hostRole.assignment().isPresent();
-        if ((lost || isRevived(cluster, generation, hosts)) && !(hasStolenNode && started) && canRotate(cluster)) {
+        Optional<HostId> witness = revivalWitness(cluster, generation, hosts);
+        if ((lost || witness.isPresent()) && !(hasStolenNode && started) && canRotate(cluster)) {
             // A restored site starts with new keys, so there is nothing to wait for.
             boolean rolling = started || !alone;
-            renew(
-                    snapshot,
-                    new RotationProgress(rotation.requested() && rolling, rolling, generation),
-                    "the previous one is unavailable");
+            String cause = witness.map(
+                            host -> snapshot.name(host) + " reports that a takeover has brought back a replaced one")
+                    .orElse("the previous one is unavailable");
+            renew(snapshot, new RotationProgress(rotation.requested() && rolling, rolling, generation), cause);
+            String detail = cluster.name() + " gets a new secret, because " + cause;
+            audit.record(AuditEvent.done(Actor.SYSTEM, "cluster.rotate-keys", "", detail));
             return true;
         }
         if (rotation.running() && hasControlPlaneRotated(cluster, hosts)) {
@@ -121,12 +134,20 @@ final class SecretRotator {
                         .anyMatch(node -> node.stage() != Stage.JOINED && hosts.reachable(node.host()));
     }
 
-    /** Other nodes are believed only once for each takeover, so that a hostile one cannot cause endless rotations. */
-    private static boolean isRevived(Cluster cluster, long generation, RoleReports hosts) {
-        return generation > cluster.rotation().generation()
-                && cluster.nodes().stream()
-                        .flatMap(node -> hosts.keys(cluster, node.host()).stream())
-                        .anyMatch(keys -> keys.secret() == SecretReport.Secret.REPLACED);
+    /**
+     * Returns a node that has already replaced the secret. Other nodes are believed only once for each takeover, so
+     * that a hostile one cannot cause endless rotations.
+     */
+    private static Optional<HostId> revivalWitness(Cluster cluster, long generation, RoleReports hosts) {
+        if (generation <= cluster.rotation().generation()) {
+            return Optional.empty();
+        }
+        return cluster.nodes().stream()
+                .map(Node::host)
+                .filter(host -> hosts.keys(cluster, host)
+                        .filter(keys -> keys.secret() == SecretReport.Secret.REPLACED)
+                        .isPresent())
+                .findFirst();
     }
 
     /** Until a node has joined, {@link ActingHostFailover} deals with the loss of the secret. */
@@ -143,7 +164,10 @@ final class SecretRotator {
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                 .filter(node -> node.stage() != Stage.WAITING && hosts.reachable(node.host()))
                 .toList();
-        return !awaited.isEmpty() && awaited.stream().allMatch(node -> hosts.keyRotation(cluster, node.host()).isEmpty());
+        return !awaited.isEmpty()
+                && awaited.stream()
+                        .allMatch(
+                                node -> hosts.keyRotation(cluster, node.host()).isEmpty());
     }
 
     private void renew(Snapshot snapshot, RotationProgress next, String cause) throws IOException {
