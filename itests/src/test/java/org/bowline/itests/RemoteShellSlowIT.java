@@ -186,7 +186,9 @@ class RemoteShellSlowIT {
         checkTrustInASignedProvider();
 
         laptop.on(4, "alpha", "volume:delete", "missing", "--confirm", "shop/data");
-        assertThat(laptop.on(5, "alpha", "kubernetes:status").errors()).contains("no Kubernetes cluster");
+        for (String command : List.of("kubernetes:status", "cluster:check", "ingress:status")) {
+            assertThat(laptop.on(5, "alpha", command).errors()).contains("no Kubernetes cluster");
+        }
         assertThat(sameAsRest("app:list", "/applications").path("items")).isEmpty();
         assertThat(sameAsRest("app:packages", "/application-packages").path("items"))
                 .isEmpty();
@@ -258,6 +260,7 @@ class RemoteShellSlowIT {
         laptop.json(5, "beta", "host:reboot --dry-run");
         laptop.json(5, "beta", "host:poweroff --dry-run");
         laptop.json(5, "alpha", "site:poweroff --dry-run");
+        laptop.json(5, "alpha", "site:reboot --all --dry-run");
         assertThat(items("alpha", "site:time")).isNotEmpty();
         laptop.save("alpha.backup", "alpha", "host:backup");
         assertThat(laptop.json(0, "alpha", "host:restore @alpha.backup --dry-run")
@@ -301,7 +304,8 @@ class RemoteShellSlowIT {
         List<String> printing = Stream.of(Shell.run(alpha, script).output().split("DESCRIPTION"))
                 .filter(Pattern.compile("--output\\s[^-]*json").asPredicate())
                 .map(help -> help.strip().split("\\s")[0])
-                // The other commands of these scopes print nothing without a Kubernetes cluster.
+                // These commands print nothing without a Kubernetes cluster.
+                .filter(command -> !command.matches("cluster:check|ingress:status"))
                 .filter(command -> !command.matches("(kubernetes|app):(?!list|packages).*|volume:(?!list|snapshots).*"))
                 .filter(command ->
                         !command.equals("site:restore")) // needs a local key file, and prints the plan of host:restore
