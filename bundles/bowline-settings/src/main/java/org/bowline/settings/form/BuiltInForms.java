@@ -7,6 +7,7 @@ import org.bowline.api.identity.HostFacts;
 import org.bowline.api.settings.Setting.Scope;
 import org.bowline.api.settings.SettingsForm;
 import org.bowline.api.settings.SettingsForm.Check;
+import org.bowline.base.trust.TrustRule;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.AttributeType;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
@@ -35,6 +36,9 @@ public final class BuiltInForms {
             shared(Tags.PID, Check.each("tags", tag -> tag.matches("\\S+"), "a single word")),
             shared(Banner.PID, values -> Optional.empty()),
             shared(Log.PID, values -> Optional.empty()),
+            shared(
+                    TrustedPublishers.PID,
+                    Check.each("keys", key -> key.matches("[0-9a-f]{12,64}"), "a hexadecimal key ID")),
             new BuiltIn(
                     ThisHost.PID,
                     Scope.HOST,
@@ -271,6 +275,28 @@ public final class BuiltInForms {
                     @Option(label = "Trace", value = "trace")
                 })
         String level() default "info";
+    }
+
+    /** The setting of the {@link TrustRule}, which several optional modules apply. */
+    @ObjectClassDefinition(
+            id = TrustedPublishers.PID,
+            name = "Trusted publishers",
+            description = "Restricts which of the installed publisher keys are trusted. This setting cannot add a"
+                    + " key; keys must be installed on each host.")
+    public @interface TrustedPublishers {
+        String PID = TrustRule.SETTING;
+
+        @AttributeDefinition(
+                name = "Keys",
+                description = "The IDs of the trusted keys, or their first 12 digits, as printed by bowline show."
+                        + " Leave empty to trust all installed keys.")
+        String[] keys() default {};
+
+        @AttributeDefinition(
+                name = "Require a signature",
+                description = "Refuses Kubernetes bundles, providers and applications that no trusted publisher has"
+                        + " signed. What is already running is not stopped. Releases always need a signature.")
+        boolean requireSignature() default false;
     }
 
     /** Host-local settings. Only the name can be changed at runtime. */

@@ -53,6 +53,8 @@ class FormsTest {
                 "bowline.files | folder | /srv/.site/",
                 "bowline.files | owner | 1000:www-data",
                 "bowline.tags | tags | line=4",
+                "bowline.publishers | keys | 0123456789ab",
+                "bowline.publishers | requireSignature | true",
                 "bowline.host | name | Tor Süd"
             })
     void acceptsValidValues(String pid, String field, String value) {
