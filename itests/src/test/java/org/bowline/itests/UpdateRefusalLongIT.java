@@ -116,7 +116,8 @@ class UpdateRefusalLongIT {
         JsonNode rollout = rollouts.ended(rollouts.start(strange));
 
         assertThat(rollout.path("state").asText()).isEqualTo("ended");
-        assertThat(rollout.path("reason").asText()).startsWith("beta refused the release: Signed by the key ");
+        assertThat(rollout.path("reason").asText())
+                .startsWith("beta refused the release: Claims to be signed by the key ");
         assertThat(states(rollout)).containsExactly("beta refused", "gamma waiting", "alpha waiting");
         assertEverywhere(product);
         Files.delete(a.base().resolve("etc/publishers/strangers.pem"));

@@ -170,4 +170,17 @@ class ProviderTrustTest extends FiveHosts {
                 .asString()
                 .contains("acme", "Trusted publishers");
     }
+
+    @Test
+    void aSignerThatCannotBeVerifiedDoesNotCountAsTheSame() throws IOException {
+        run(upload(signed(1), OPERATOR));
+        ClusterChange upgrade = new ClusterChange.Upgrade(upload(signed(2), OPERATOR), false);
+        Files.delete(key);
+
+        assertThat(consents(upgrade)).containsExactly(TrustRule.UNSIGNED, TrustRule.SIGNER_CHANGE);
+        assertThat(plan(upgrade).toString()).contains("Claims to be signed by").doesNotContain("Signed by");
+
+        acme.install(a.host.etc(), CodeKind.PROVIDER);
+        assertThat(consents(upgrade)).containsExactly(TrustRule.UNSIGNED);
+    }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherPublisherTest {
     private static final String UNTRUSTED =
             "Roll out bowline-content again from a trusted publisher, because release bowline 0.1.1 is no longer"
-                    + " trusted: Signed by the key %.12s, which this host does not trust for releases";
+                    + " trusted: Claims to be signed by the key %.12s, which this host does not trust for releases";
 
     @TempDir
     Path base;

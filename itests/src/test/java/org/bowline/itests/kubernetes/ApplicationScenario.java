@@ -44,7 +44,10 @@ abstract class ApplicationScenario extends KubernetesScenario {
 
     static Rest.Response upgrade(Agent agent, String application, Map<String, ?> request) throws IOException {
         return agent.rest()
-                .send("POST", "/applications/" + application + "/upgrade?accept=unsigned", Rest.json(request));
+                .send(
+                        "POST",
+                        "/applications/" + application + "/upgrade?accept=unsigned,signer-change",
+                        Rest.json(request));
     }
 
     /** Uploads a chart that misbehaves on request, and its image. */

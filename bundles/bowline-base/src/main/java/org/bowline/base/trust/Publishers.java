@@ -116,7 +116,8 @@ public record Publishers(CodeKind kind, List<Publisher> installed, List<String> 
     }
 
     private Verification untrusted(List<String> keys) {
-        String signed = "Signed by " + names(keys);
+        List<String> verified = verifiable(keys);
+        String signed = verified.isEmpty() ? "Claims to be signed by " + names(keys) : "Signed by " + names(verified);
         List<Publisher> excluded = withKeys(barred(), keys);
         if (!excluded.isEmpty()) {
             return new Verification(
@@ -130,6 +131,11 @@ public record Publishers(CodeKind kind, List<Publisher> installed, List<String> 
                 keys,
                 signed + ", which this host does not trust for " + kind.plural(),
                 "If you trust the publisher, install their public key as " + kind.keyFile("NAME") + " on every host");
+    }
+
+    /** Returns those of the keys whose signatures {@link #verify} checks. Anyone can claim the others. */
+    List<String> verifiable(List<String> keys) {
+        return withKeys(installed, keys).stream().map(Publisher::id).toList();
     }
 
     /** Returns the publishers of these keys for a message. A key that is not installed is shown by its id. */

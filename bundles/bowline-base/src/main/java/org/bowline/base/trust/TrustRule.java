@@ -22,7 +22,7 @@ import org.bowline.base.trust.Verification.Status;
  *   <li>Code that does not match its signature is refused.
  *   <li>Code that no trusted signature covers needs consent. It is refused if it is a release, or if the site requires
  *       signatures.
- *   <li>Code that replaces another signer's code needs consent.
+ *   <li>Code that replaces another signer's code needs consent. So does new code that only claims the same signer.
  * </ul>
  *
  * @param requireSignature whether the site forbids unsigned code
@@ -101,15 +101,23 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
                     code,
                     "The signature of " + code.title() + " does not cover " + String.join(", ", code.uncovered()));
         }
+        addSignerChanges(plan, code);
+        return plan.build();
+    }
+
+    private void addSignerChanges(Plan.Builder plan, Code code) {
+        List<String> claimed = code.signature().keys();
+        List<String> accepted = code.vouchedFor() ? claimed : publishers.verifiable(claimed);
         for (List<String> previous : new LinkedHashSet<>(code.replaces())) {
-            if (!previous.isEmpty() && Collections.disjoint(previous, signature.keys())) {
-                plan.consent(
-                        SIGNER_CHANGE,
-                        "%s is not signed by %s, unlike the version that it replaces"
-                                .formatted(code.title(), publishers.names(previous)));
+            if (!previous.isEmpty() && Collections.disjoint(previous, accepted)) {
+                String signers = publishers.names(previous);
+                String risk = Collections.disjoint(previous, claimed)
+                        ? " is not signed by " + signers + ", unlike the version that it replaces"
+                        : " claims the signer of the version that it replaces, which cannot be verified without "
+                                + signers;
+                plan.consent(SIGNER_CHANGE, code.title() + risk);
             }
         }
-        return plan.build();
     }
 
     private void addUnsigned(Plan.Builder plan, Code code, String risk) {
