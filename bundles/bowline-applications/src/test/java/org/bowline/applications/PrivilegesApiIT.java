@@ -3,6 +3,7 @@ package org.bowline.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
@@ -11,6 +12,7 @@ import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.privilege.NamespaceLevel;
 import org.bowline.applications.privilege.PrivilegeScan;
 import org.bowline.kubernetes.client.api.PodSecurity;
+import org.bowline.testkit.TestTar;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +54,22 @@ class PrivilegesApiIT extends ModuleFixture {
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
             subjects: [{kind: User, name: eve}]
             """;
+    private static final String NAMESPACE = """
+            apiVersion: v1
+            kind: Namespace
+            metadata: {name: {{ .Release.Namespace }}, labels: {%s}}
+            """;
+    private static final String BROKEN_WEBHOOK = """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingWebhookConfiguration
+            metadata: {name: broken}
+            webhooks:
+              - name: broken.example.com
+                admissionReviewVersions: [v1]
+                sideEffects: None
+                clientConfig: {url: "https://127.0.0.1:1"}
+                rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [podtemplates]}]
+            """;
     private static final String GRANT =
             "The ClusterRoleBinding root grants the ClusterRole cluster-admin to the User eve";
 
@@ -86,6 +104,8 @@ class PrivilegesApiIT extends ModuleFixture {
         assertThat(level()).isEqualTo("privileged");
 
         assertThat(privileges(upgrade("path: /"))).containsExactly("Pods mount the hostPath \"/\"");
+        assertThat(uninstall().plan().warnings()).anyMatch(line -> line.contains("level baseline"));
+        assertThat(upgrade("path: ''").plan().warnings()).anyMatch(line -> line.contains("level baseline"));
         complete(upgrade("path: ''"));
         assertThat(level()).isEqualTo("baseline");
 
@@ -119,11 +139,13 @@ class PrivilegesApiIT extends ModuleFixture {
     }
 
     @Test
-    void aChartCanDeclareItsOwnNamespace() throws IOException {
+    void aChartCanDeclareItsOwnNamespaceButNotRemoveItsLevel() throws IOException {
         shop = new ReleaseName("declared", "shop");
-        content.addPackage("1.0.0", "apiVersion: v1\nkind: Namespace\nmetadata: {name: declared}");
-
+        content.addPackage("1.0.0", NAMESPACE.formatted(PodSecurity.ENFORCE + ": privileged"));
+        content.addPackage("2.0.0", NAMESPACE.formatted(""));
         complete(install(""));
+
+        complete(upgrade(""));
 
         assertThat(level()).isEqualTo("baseline");
     }
@@ -132,11 +154,12 @@ class PrivilegesApiIT extends ModuleFixture {
     void aSharedNamespaceStaysPrivilegedUntilNoApplicationNeedsIt() throws IOException {
         NamespaceLevel first = new NamespaceLevel(api, new ReleaseName(shop.namespace(), "first"));
         NamespaceLevel second = new NamespaceLevel(api, new ReleaseName(shop.namespace(), "second"));
-        first.apply(NamespaceLevel.Change.RAISE);
-        second.apply(NamespaceLevel.Change.RAISE);
+        first.apply(NamespaceLevel.Change.RAISE, false);
+        second.apply(NamespaceLevel.Change.RAISE, false);
         assertThat(privileges(install(""))).singleElement().asString().contains("not held to the level baseline");
 
-        new NamespaceLevel(api, shop).apply(NamespaceLevel.Change.CONFINE);
+        new NamespaceLevel(api, shop).apply(NamespaceLevel.Change.CONFINE, false);
+        assertThat(first.wouldLower()).isFalse();
         first.lower();
         assertThat(level()).isEqualTo("privileged");
         second.lower();
@@ -151,7 +174,7 @@ class PrivilegesApiIT extends ModuleFixture {
 
         new PodSecurity(api).enforce(shop.namespace(), PodSecurity.PRIVILEGED);
         NamespaceLevel level = new NamespaceLevel(api, shop);
-        level.apply(NamespaceLevel.Change.RAISE);
+        level.apply(NamespaceLevel.Change.RAISE, false);
         assertThat(level.isRaised()).isFalse();
     }
 
@@ -171,5 +194,55 @@ class PrivilegesApiIT extends ModuleFixture {
         assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
                 .extracting(privilege -> privilege.object().name())
                 .containsExactly("root", "list", "merged", "binary", "foreign");
+    }
+
+    @Test
+    void anUpgradeCannotAdoptTheNamespace() throws IOException {
+        shop = new ReleaseName("undeclared", "shop");
+        content.addPackage("2.0.0", NAMESPACE.formatted(""));
+        complete(install(""));
+
+        assertThat(refusal(ApplicationRefusals.REJECTED, () -> start(upgrade(""))))
+                .contains("Namespace undeclared")
+                .doesNotContain("Delete it");
+    }
+
+    @Test
+    void aCrdsDirectoryHidesNeitherPrivilegesNorImages() throws IOException {
+        addPackageWithCrds(BINDING.formatted("helm.sh/hook: test"));
+        assertThat(privileges(install(""))).containsExactly(GRANT);
+
+        addPackageWithCrds(
+                "{apiVersion: v1, kind: Pod, metadata: {name: sly}, spec: {containers: [{name: a, image: b}]}}");
+        assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install(""))))
+                .contains("Pod sly", "crds");
+    }
+
+    private void addPackageWithCrds(String yaml) throws IOException {
+        content.addPackage("1.0.0", new TestTar().file("shop/crds/more.yaml", yaml.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void consentToUnusualYamlDoesNotCarryOver() throws IOException {
+        String yaml =
+                "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: odd}\ndata: {<<: {a: b}, c: !!binary Tm9kZQ==}";
+        storeRevision(1, "deployed", yaml);
+        content.addPackage("2.0.0", yaml);
+
+        assertThat(privileges(upgrade(""))).singleElement().asString().contains("may have any privilege");
+    }
+
+    @Test
+    void aBrokenWebhookDoesNotBlockTheRollbackThatRemovesIt() throws IOException {
+        content.addPackage("2.0.0", BROKEN_WEBHOOK);
+        complete(install(""));
+        complete(upgrade(""));
+        eventually(() -> assertThat(privileges(rollback(false)))
+                .containsExactly("Kubernetes cannot check the pods of the StatefulSet db"));
+
+        complete(rollback(false));
+
+        eventually(() -> assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
+                .isEmpty());
     }
 }

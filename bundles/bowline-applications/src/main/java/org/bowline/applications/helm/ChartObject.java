@@ -104,8 +104,11 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
         return false;
     }
 
-    /** Returns whether only {@code helm test} creates the object. Helm ignores the annotation on an item of a List. */
-    public boolean isTest() {
+    /**
+     * Returns whether only {@code helm test} creates the object. Helm ignores the annotation on an item of a List. The
+     * result is valid only for templates, not for {@code crds} directories.
+     */
+    boolean isTest() {
         List<String> events = Manifests.hookEvents(tree);
         return form == Form.DOCUMENT && !events.isEmpty() && TEST_EVENTS.containsAll(events);
     }

@@ -133,7 +133,7 @@ public final class Helm {
      * Installs a release without its {@code crds} directories, and waits for its hooks and until its resources are
      * ready. A failed attempt is replaced.
      *
-     * @param guard receives every object and hook before any is applied, and throws to prevent that
+     * @param guard receives every object and hook, except for tests, before any is applied, and throws to prevent that
      */
     public void install(Input input, Handler<ChartObject> guard, Duration timeout, StepAttempt attempt)
             throws IOException {
@@ -213,7 +213,7 @@ public final class Helm {
             PostRenderer.Check check = guard == null
                     ? PostRenderer.Check.NONE
                     : (manifests, part) -> ChartObject.forEach(
-                            new StringReader(manifests), input.release().namespace(), part, guard);
+                            new StringReader(manifests), input.release().namespace(), part, exceptTests(guard));
             try (PostRenderer pinning = new PostRenderer(work, input.digests(), check)) {
                 StepAttempt both = () -> {
                     pinning.check();
@@ -232,6 +232,15 @@ public final class Helm {
         try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {
             HelmProcess.run(command(arguments, release, work), new byte[0], limit, attempt, redactor(values), budget);
         }
+    }
+
+    /** Helm passes tests to a post-renderer, although it does not apply them. */
+    private static Handler<ChartObject> exceptTests(Handler<ChartObject> guard) {
+        return object -> {
+            if (!object.isTest()) {
+                guard.accept(object);
+            }
+        };
     }
 
     private static Redactor redactor(Values values) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.ServerObjects;
+import org.bowline.applications.privilege.Allowance;
 import org.bowline.applications.privilege.NamespaceLevel;
 import org.bowline.applications.privilege.Privilege;
 import org.bowline.applications.privilege.PrivilegeScan;
@@ -20,11 +21,14 @@ import org.bowline.base.yaml.YamlDocuments;
 record Confinement(KubernetesClient api, Task task) {
     /** Gives the namespace the Pod Security level that the next revision needs. */
     void prepare() throws IOException {
-        Optional<OperationData> data = OperationData.read(api, task.request().id());
-        if (data.isPresent()) {
-            new NamespaceLevel(api, task.release())
-                    .apply(data.get().preparation().allowance().level());
-        }
+        Allowance allowance = allowance();
+        new NamespaceLevel(api, task.release()).apply(allowance.level(), allowance.declaresNamespace());
+    }
+
+    private Allowance allowance() throws IOException {
+        return OperationData.read(api, task.request().id())
+                .map(data -> data.preparation().allowance())
+                .orElse(Allowance.NONE);
     }
 
     /** See {@link PrivilegeScan#allowingOnly}. */
@@ -35,15 +39,21 @@ record Confinement(KubernetesClient api, Task task) {
                         new Redactor(data.toValues().secrets().values()));
     }
 
-    /** Lowers the level if what is installed now, after a success or a failure, does not need it. */
+    /**
+     * Restores a level that the chart has removed. Lowers the level if what is installed now, after a success or a
+     * failure, does not need it.
+     */
     void finish(ReleaseState state, Releases releases) throws IOException {
         NamespaceLevel level = new NamespaceLevel(api, task.release());
+        if (allowance().level() != NamespaceLevel.Change.KEEP) {
+            level.repair();
+        }
         if (!level.isRaised() || !state.isReadable(releases)) {
             return;
         }
         Optional<Releases.Stored> current = state.current();
         List<Privilege> privileges = current.isPresent() ? PrivilegeScan.of(current.get(), releases, api) : List.of();
-        if (!Privilege.exceedBaseline(privileges, task.release().namespace())) {
+        if (Privilege.fitBaseline(privileges, task.release().namespace())) {
             level.lower();
         }
     }

@@ -84,8 +84,10 @@ public final class ClusterCheck {
             throw refusal(e);
         }
         int count = Math.max(0, all.resources().size() - templates.resources().size());
-        List<ObjectKey> applied = definitions.report(
-                all.resources().stream().limit(count).map(Resource::key).toList());
+        List<Resource> inDirectory = all.resources().subList(0, count);
+        refuseImages(plan, inDirectory);
+        List<ObjectKey> applied =
+                definitions.report(inDirectory.stream().map(Resource::key).toList());
         Set<ObjectKey> used = new HashSet<>(applied);
         all.skip(count).resources().forEach(resource -> used.add(resource.key()));
         Set<ObjectKey> unused = all.resources().stream()
@@ -102,6 +104,20 @@ public final class ClusterCheck {
         report(plan, dryRun.rejections(), secrets, certainty(plan, state, checked, true));
         dryRun.reportUnchecked(applied);
         return checked;
+    }
+
+    /** Only the images of templates are pinned, and compared with the signature. */
+    private static void refuseImages(PlanBuilder plan, List<Resource> inDirectory) {
+        for (Resource object : inDirectory) {
+            if (!object.images().isEmpty()) {
+                String name = DisplayName.sanitise(object.kind() + " " + object.name(), DryRun.MAX_MESSAGE);
+                plan.refuse(
+                        ApplicationRefusals.UNSUPPORTED,
+                        "The " + name
+                                + " is in a crds directory, where its images cannot be verified. Move it to the chart's templates");
+                return;
+            }
+        }
     }
 
     /**
@@ -174,12 +190,13 @@ public final class ClusterCheck {
      * @param values those of the next revision. The chart's own Secrets are not masked, because it could hide any word
      *     so
      */
-    Allowance checkPrivileges(PlanBuilder plan, ReleaseState state, List<Privilege> next, Values values)
+    Allowance checkPrivileges(
+            PlanBuilder plan, ReleaseState state, List<Privilege> next, Rendered rendered, Values values)
             throws IOException {
         Optional<Releases.Stored> current = state.current();
         List<Privilege> installed = current.isPresent() ? privileges(current.get()) : List.of();
         return new PrivilegeCheck(kubernetes.api(), plan, installed)
-                .run(next, new Redactor(values.secrets().values()));
+                .run(next, rendered, new Redactor(values.secrets().values()));
     }
 
     /** Adds to the plan what the next revision needs and the cluster lacks. */

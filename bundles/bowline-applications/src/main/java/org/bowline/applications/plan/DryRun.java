@@ -88,10 +88,12 @@ final class DryRun implements Handler<ChartObject> {
             if (current.succeeded() && !Ownership.read(current.body()).equals(expected)) {
                 String name = DisplayName.sanitise(
                         object.key().kind() + " " + object.key().name(), MAX_MESSAGE);
+                String fix = object.key().kind().equals("Namespace")
+                        ? "Turn it off in the chart's values, because a rollback would delete it with all its objects"
+                        : "Delete it, or give it " + expected.describe();
                 plan.refuse(
                         ApplicationRefusals.REJECTED,
-                        "The " + name + " exists and does not belong to this release. Delete it, or give it "
-                                + expected.describe());
+                        "The " + name + " exists and does not belong to this release. " + fix);
             }
         }
     }

@@ -133,7 +133,7 @@ public final class Planner {
         check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected));
         data.describeValues(plan, state);
         String snapshot = action == Action.UPGRADE ? planSnapshot(plan, state) : "";
-        Allowance allowance = cluster.checkPrivileges(plan, state, checked.privileges(), values);
+        Allowance allowance = cluster.checkPrivileges(plan, state, checked.privileges(), rendered, values);
         Target target = new Target(
                 source.version(),
                 source.id(),
@@ -192,7 +192,8 @@ public final class Planner {
         TrustCheck trust = new TrustCheck(packages.trustRule(), images, plan, state.application());
         List<String> signers = trust.checkRollback(source, to);
         SnapshotUse snapshot = planData(plan, state.application(), to, withData);
-        Allowance allowance = cluster.checkPrivileges(plan, state, cluster.privileges(stored), to.values());
+        Allowance allowance =
+                cluster.checkPrivileges(plan, state, cluster.privileges(stored), to.rendered(), to.values());
         List<ObjectKey> hooks = withData ? List.of() : to.rendered().hookRuns(Action.ROLLBACK);
         return new Planned(
                 plan.build(to.version(), to.values(), to.rendered()),
@@ -242,6 +243,7 @@ public final class Planner {
         if (hasFailedToUninstall(state) && state.newest() > 0) {
             plan.warn("The last attempt to uninstall failed, so the chart's hooks are skipped");
         }
+        PrivilegeCheck.warnIfLowered(kubernetes.api(), plan);
         List<String> names =
                 plan.eraseVolumes(volumes, erase).stream().map(Volume::id).toList();
 

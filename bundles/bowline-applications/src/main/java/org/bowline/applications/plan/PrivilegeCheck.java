@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.plan.Plan;
+import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.privilege.Allowance;
@@ -41,8 +42,11 @@ final class PrivilegeCheck {
     }
 
     /** Adds the findings to the plan. Blocks on the API server. */
-    Allowance run(List<Privilege> next, Redactor redactor) throws IOException {
-        Set<String> allowed = installed.stream().map(Privilege::id).collect(Collectors.toCollection(HashSet::new));
+    Allowance run(List<Privilege> next, Rendered rendered, Redactor redactor) throws IOException {
+        Set<String> allowed = installed.stream()
+                .filter(privilege -> privilege.type() != Privilege.Type.UNKNOWN)
+                .map(Privilege::id)
+                .collect(Collectors.toCollection(HashSet::new));
         for (Privilege privilege :
                 next.stream().sorted(Comparator.comparing(Privilege::what)).toList()) {
             boolean isNew = allowed.add(privilege.id());
@@ -52,7 +56,21 @@ final class PrivilegeCheck {
         }
         Change level = planLevel(Privilege.exceedBaseline(next, namespace));
         plan.include(findings.build());
-        return new Allowance(allowed, level);
+        if (Privilege.fitBaseline(next, namespace)) {
+            warnIfLowered(api, plan);
+        }
+        boolean declaresNamespace = rendered.ofKind("Namespace").stream()
+                .anyMatch(one -> !one.hook() && one.name().equals(namespace));
+        return new Allowance(allowed, level, declaresNamespace);
+    }
+
+    /** Completes a plan after which the release needs no privileged pods. Blocks on the API server. */
+    static void warnIfLowered(KubernetesClient api, PlanBuilder plan) throws IOException {
+        if (new NamespaceLevel(api, plan.release()).wouldLower()) {
+            plan.warn("The namespace " + plan.release().namespace()
+                    + " returns to the Pod Security level baseline. Any other privileged pods there keep running, but"
+                    + " cannot be recreated until you label it " + PodSecurity.ENFORCE + "=privileged");
+        }
     }
 
     private Change planLevel(boolean privileged) throws IOException {

@@ -39,19 +39,21 @@ final class BaselineProbe {
 
     private final ServerObjects server;
     private boolean prepared;
+    private boolean blocked; // remembered, because each request can wait for a webhook's timeout
 
     BaselineProbe(ServerObjects server) {
         this.server = server;
     }
 
     /**
-     * Returns the violations other than host paths, without the names of containers, or empty if the pod is invalid.
+     * Returns the violations other than host paths, without the names of containers, or empty if the pod is invalid or
+     * a webhook blocks the check. A broken webhook must not prevent the operation that repairs it.
      *
      * @param template an object with the pod's {@code metadata} and {@code spec}
      */
     Optional<List<String>> violations(JsonNode template) throws IOException {
         prepare();
-        return submit(reduced(template));
+        return blocked ? Optional.empty() : submit(reduced(template));
     }
 
     /**
@@ -69,7 +71,8 @@ final class BaselineProbe {
                 .addObject()
                 .put("name", "probe");
         long started = System.nanoTime();
-        while (submit(reduced(violating)).orElse(List.of()).isEmpty()) {
+        Optional<List<String>> warnings = submit(reduced(violating));
+        while (warnings.isPresent() && warnings.get().isEmpty()) {
             try (MemoryBudget budget = MemoryBudget.open("The namespace " + NAMESPACE)) {
                 ServerObjects.Reply reply = server.patch("v1", new ObjectKey("Namespace", "", NAMESPACE), WARN, budget);
                 if (!reply.succeeded() || System.nanoTime() - started > LABEL_TIMEOUT.toNanos()) {
@@ -79,7 +82,9 @@ final class BaselineProbe {
                                     + ". Check its flags and webhooks");
                 }
             }
+            warnings = submit(reduced(violating));
         }
+        blocked = warnings.isEmpty();
         prepared = true;
     }
 
@@ -112,7 +117,9 @@ final class BaselineProbe {
         object.set("template", template);
         try (MemoryBudget budget = MemoryBudget.open("The pod template")) {
             ServerObjects.Reply reply = server.dryRunCreation(object, NAMESPACE, budget);
-            if (reply.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            boolean webhook = reply.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
+                    || reply.message().contains("webhook");
+            if (reply.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR && !webhook) {
                 throw new IOException(
                         "Cannot check Pod Security: the API server responds with status " + reply.status());
             }

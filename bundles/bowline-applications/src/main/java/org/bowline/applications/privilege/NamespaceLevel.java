@@ -2,8 +2,10 @@ package org.bowline.applications.privilege;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.model.ReleaseName;
@@ -34,13 +36,17 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
                 api.namespaces().withName(release.namespace()).get()));
     }
 
-    /** Makes the change, and creates the namespace for it if necessary. */
-    public void apply(Change change) throws IOException {
+    /**
+     * Makes the change, and creates the namespace for it if necessary.
+     *
+     * @param declared see {@link Allowance#declaresNamespace}
+     */
+    public void apply(Change change, boolean declared) throws IOException {
         if (change == Change.KEEP) {
             return;
         }
         Optional<Namespace> existing = read();
-        Namespace namespace = existing.isPresent() ? existing.get() : create();
+        Namespace namespace = existing.isPresent() ? existing.get() : create(declared);
         boolean raisedByAdmin =
                 PodSecurity.level(namespace).equals(Optional.of(PodSecurity.PRIVILEGED)) && !isNeeded(namespace);
         if (change == Change.RAISE && !raisedByAdmin) {
@@ -58,6 +64,21 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
                 .isPresent();
     }
 
+    /** Returns whether {@link #lower} would set baseline, because the level is raised only for this release. */
+    public boolean wouldLower() throws IOException {
+        return read().filter(namespace -> !PodSecurity.isConfined(namespace))
+                .filter(namespace -> needs(namespace).equals(List.of(annotation())))
+                .isPresent();
+    }
+
+    /** Sets the level again if it is missing. A chart that declares the namespace can remove it. */
+    public void repair() throws IOException {
+        Optional<Namespace> found = read();
+        if (found.isPresent() && PodSecurity.level(found.get()).isEmpty()) {
+            update(found.get(), isNeeded(found.get()) ? PodSecurity.PRIVILEGED : PodSecurity.BASELINE);
+        }
+    }
+
     /** Withdraws this release's need for the level privileged. */
     public void lower() throws IOException {
         Optional<Namespace> found = read();
@@ -71,17 +92,21 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
         }
     }
 
-    /** With Helm's ownership, a chart can declare its own namespace. Helm does not delete it otherwise. */
-    private Namespace create() throws IOException {
-        Namespace namespace = new NamespaceBuilder()
-                .withNewMetadata()
+    /**
+     * Helm installs a chart that declares its namespace only if the release owns it. No other release may own it: a
+     * later revision could adopt it, and the rollback of that revision would delete it with all its claims.
+     */
+    private Namespace create(boolean declared) throws IOException {
+        ObjectMetaBuilder metadata = new ObjectMetaBuilder()
                 .withName(release.namespace())
-                .addToLabels(PodSecurity.ENFORCE, PodSecurity.BASELINE)
-                .addToLabels(Ownership.MANAGER, "Helm")
-                .addToAnnotations(Ownership.RELEASE, release.name())
-                .addToAnnotations(Ownership.NAMESPACE, release.namespace())
-                .endMetadata()
-                .build();
+                .addToLabels(PodSecurity.ENFORCE, PodSecurity.BASELINE);
+        if (declared) {
+            metadata.addToLabels(Ownership.MANAGER, "Helm")
+                    .addToAnnotations(Ownership.RELEASE, release.name())
+                    .addToAnnotations(Ownership.NAMESPACE, release.namespace());
+        }
+        Namespace namespace =
+                new NamespaceBuilder().withMetadata(metadata.build()).build();
         return ApiCalls.get(() -> api.resource(namespace).create());
     }
 
@@ -91,7 +116,13 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
     }
 
     private static boolean isNeeded(Namespace namespace) {
-        return namespace.getMetadata().getAnnotations().keySet().stream().anyMatch(key -> key.startsWith(NEEDED_BY));
+        return !needs(namespace).isEmpty();
+    }
+
+    private static List<String> needs(Namespace namespace) {
+        return namespace.getMetadata().getAnnotations().keySet().stream()
+                .filter(key -> key.startsWith(NEEDED_BY))
+                .toList();
     }
 
     private String annotation() {

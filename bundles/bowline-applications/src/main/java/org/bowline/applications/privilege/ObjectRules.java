@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.base.application.Manifests;
+import org.bowline.kubernetes.client.api.PodSecurity;
 
 /**
  * Describes the privileges of an object, except for those of its pods. Two revisions are compared by these sentences,
@@ -79,7 +80,7 @@ final class ObjectRules {
             case "PersistentVolume" ->
                 fields(spec, "hostPath", "local", "nfs", "iscsi", "fc", "csi", "flexVolume", "claimRef");
             case "CertificateSigningRequest" -> fields(spec, "signerName", "usages", "request");
-            case "Namespace" -> labels(object, "pod-security.kubernetes.io/");
+            case "Namespace" -> describeLevels(object);
             case "APIService" -> fields(spec, "service");
             case "ValidatingAdmissionPolicy",
                     "ValidatingAdmissionPolicyBinding",
@@ -88,6 +89,14 @@ final class ObjectRules {
             case "Secret" -> fields(object.at("/metadata/annotations"), "kubernetes.io/service-account.name");
             default -> fields(Manifests.podSpec(object), "serviceAccountName", "serviceAccount");
         };
+    }
+
+    private static Stream<String> describeLevels(JsonNode namespace) {
+        Stream<String> levels = labels(namespace, "pod-security.kubernetes.io/");
+        return namespace.at("/metadata/labels").hasNonNull(PodSecurity.ENFORCE)
+                ? levels
+                : Stream.concat(
+                        levels, Stream.of("has no Pod Security level in the chart, so it may allow privileged pods"));
     }
 
     /** A Role also applies to the object of its own namespace. */

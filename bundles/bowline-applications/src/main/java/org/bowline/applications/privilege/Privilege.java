@@ -10,19 +10,34 @@ import org.bowline.base.hash.Sha256;
  *
  * @param id the same for equal privileges, whichever objects have them
  * @param what a sentence without a full stop, which may quote secret values
- * @param aboveBaseline whether the object's namespace must allow privileged pods
  */
-public record Privilege(String id, String what, ObjectKey object, boolean aboveBaseline) {
+public record Privilege(String id, String what, ObjectKey object, Type type) {
     private static final int ID_LENGTH = 32; // hex digits
 
-    static Privilege of(String what, ObjectKey object, boolean aboveBaseline) {
+    /** What a privilege means for the Pod Security level and for later revisions. */
+    public enum Type {
+        /** The object's namespace must allow privileged pods. */
+        ABOVE_BASELINE,
+        /** The object could not be checked, so a consent does not carry over to another revision. */
+        UNKNOWN,
+        OTHER
+    }
+
+    static Privilege of(String what, ObjectKey object, Type type) {
         String id = Sha256.hex(what.getBytes(StandardCharsets.UTF_8)).substring(0, ID_LENGTH);
-        return new Privilege(id, what, object, aboveBaseline);
+        return new Privilege(id, what, object, type);
     }
 
     /** Returns whether a namespace must allow privileged pods for any of the privileges. */
     public static boolean exceedBaseline(List<Privilege> privileges, String namespace) {
         return privileges.stream()
-                .anyMatch(one -> one.aboveBaseline() && one.object().namespace().equals(namespace));
+                .anyMatch(one -> one.type() == Type.ABOVE_BASELINE
+                        && one.object().namespace().equals(namespace));
+    }
+
+    /** Returns whether the level baseline is known to be enough for a namespace. */
+    public static boolean fitBaseline(List<Privilege> privileges, String namespace) {
+        return !exceedBaseline(privileges, namespace)
+                && privileges.stream().noneMatch(one -> one.type() == Type.UNKNOWN);
     }
 }

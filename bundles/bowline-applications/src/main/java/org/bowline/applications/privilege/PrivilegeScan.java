@@ -84,9 +84,6 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
     }
 
     private List<Privilege> privileges(ChartObject object) throws IOException {
-        if (object.isTest()) {
-            return List.of();
-        }
         JsonNode tree = object.tree();
         ObjectKey key = object.key();
         if (key.kind().equals(ObjectKey.DEFINITION)
@@ -95,11 +92,11 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
                     + tree.at("/spec/group").asText());
         }
         List<Privilege> privileges = new ArrayList<>(ofPods(object));
-        describe(object).forEach(what -> privileges.add(Privilege.of(what, key, false)));
+        describe(object).forEach(what -> privileges.add(Privilege.of(what, key, Privilege.Type.OTHER)));
         if (object.form() == ChartObject.Form.AMBIGUOUS) {
             String what = "The " + name(key)
                     + " may have any privilege, because Helm can read its YAML differently than Bowline";
-            privileges.add(Privilege.of(what, key, false));
+            privileges.add(Privilege.of(what, key, Privilege.Type.UNKNOWN));
         }
         return privileges;
     }
@@ -131,17 +128,21 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
         List<Privilege> privileges = new ArrayList<>();
         Optional<List<String>> violations = baseline.violations(template);
         if (violations.isEmpty()) {
-            privileges.add(Privilege.of("Kubernetes cannot check the pods of the " + name(key), key, false));
+            privileges.add(
+                    Privilege.of("Kubernetes cannot check the pods of the " + name(key), key, Privilege.Type.UNKNOWN));
         }
         for (String violation : violations.orElse(List.of())) {
-            privileges.add(Privilege.of("Pods exceed the level baseline: " + violation, key, true));
+            privileges.add(
+                    Privilege.of("Pods exceed the level baseline: " + violation, key, Privilege.Type.ABOVE_BASELINE));
         }
         Set<String> writable = writableVolumes(template.path("spec"));
         for (JsonNode volume : template.at("/spec/volumes")) {
             if (volume.hasNonNull("hostPath")) {
                 String access = writable.contains(volume.path("name").asText()) ? "" : ", read-only";
-                privileges.add(
-                        Privilege.of("Pods mount the hostPath " + volume.at("/hostPath/path") + access, key, true));
+                privileges.add(Privilege.of(
+                        "Pods mount the hostPath " + volume.at("/hostPath/path") + access,
+                        key,
+                        Privilege.Type.ABOVE_BASELINE));
             }
         }
         return privileges;

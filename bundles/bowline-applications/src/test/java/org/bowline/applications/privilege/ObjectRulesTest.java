@@ -78,4 +78,12 @@ class ObjectRulesTest {
     void accessToItsOwnNamespaceIsNotAPrivilege(String yaml) throws IOException {
         assertThat(ObjectRules.inOwnNamespace(parse(yaml))).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "pod-security.kubernetes.io/warn: baseline", "pod-security.kubernetes.io/enforce: null"})
+    void aNamespaceWithoutALevelIsAPrivilege(String labels) throws IOException {
+        assertThat(ObjectRules.outside(parse("kind: Namespace, metadata: {labels: {" + labels + "}}"), "It"))
+                .anyMatch(line -> line.contains("may allow privileged pods"));
+    }
 }
