@@ -135,9 +135,14 @@ public final class KeyHandover implements ProtocolHandler {
     }
 
     private void followCluster(GroupView view) throws IOException {
+        boolean rotating =
+                cluster().filter(cluster -> cluster.rotation().unfinished()).isPresent();
         if (!leaders().contains(view.self())) {
             keys.forgetCurrent();
         } else if (kubernetes.clusterId().isPresent()) {
+            if (rotating) {
+                keys.forgetCurrent();
+            }
             List<MasterKey> derived;
             try {
                 derived = MasterKeys.deriveFrom(kubernetes);
@@ -145,7 +150,10 @@ public final class KeyHandover implements ProtocolHandler {
                 LOG.trace("The driver does not have the cluster's keys yet, which it reports itself", e);
                 return;
             }
-            keys.adopt(derived);
+            keys.add(derived);
+            if (!rotating) {
+                keys.setCurrent(derived.get(0));
+            }
         }
     }
 
@@ -169,14 +177,21 @@ public final class KeyHandover implements ProtocolHandler {
         }
     }
 
-    /** Returns whether this host is outside the control plane of a running cluster, whose nodes all have the keys. */
+    /**
+     * Returns whether this host is outside the control plane of a running cluster, whose nodes all have the keys. Only
+     * a worker leaves them to a single node, because another host keeps its copies in case that node is lost.
+     */
     private boolean mayGiveUp(Set<String> ids) {
         HostId self = group.view().self();
         Set<HostId> controlPlane = cluster()
                 .filter(cluster -> cluster.phase() == Cluster.Phase.RUNNING)
                 .map(Cluster::leaders)
                 .orElse(Set.of());
-        return !controlPlane.isEmpty()
+        boolean staysNode = cluster()
+                .flatMap(cluster -> cluster.node(self))
+                .filter(node -> node.stage() != Cluster.Stage.LEAVING)
+                .isPresent();
+        return controlPlane.size() >= (staysNode ? 1 : 2)
                 && !controlPlane.contains(self)
                 && !leaders().contains(self)
                 && controlPlane.stream()

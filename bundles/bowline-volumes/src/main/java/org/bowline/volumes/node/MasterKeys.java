@@ -71,22 +71,21 @@ public final class MasterKeys {
      * call this.
      */
     public MasterKey current(KubernetesAccess kubernetes) throws IOException {
-        MasterKey current =
-                kubernetes.clusterId().isPresent() ? adopt(deriveFrom(kubernetes)) : currentWithoutCluster();
+        List<MasterKey> currentFirst =
+                kubernetes.clusterId().isPresent() ? deriveFrom(kubernetes) : List.of(currentWithoutCluster());
+        add(currentFirst);
         publish();
-        return current;
+        return currentFirst.get(0);
+    }
+
+    /** Returns the id of a cluster's {@link #current} key, without saving the key. */
+    public static String currentIdOf(KubernetesAccess kubernetes) throws IOException {
+        return deriveFrom(kubernetes).get(0).id();
     }
 
     /** Returns the cluster's master keys, with the current one first. Throws unless the driver has its keys. */
     static List<MasterKey> deriveFrom(KubernetesAccess kubernetes) throws IOException {
         return kubernetes.deriveSecrets(PURPOSE).stream().map(MasterKey::of).toList();
-    }
-
-    /** Saves the result of {@link #deriveFrom}, and returns the current key. */
-    synchronized MasterKey adopt(List<MasterKey> derived) throws IOException {
-        add(derived);
-        setCurrent(derived.get(0).id());
-        return derived.get(0);
     }
 
     /**
@@ -97,12 +96,12 @@ public final class MasterKeys {
         if (current == null) {
             current = MasterKey.random();
             add(List.of(current));
-            setCurrent(current.id());
+            setCurrent(current);
         }
         return current;
     }
 
-    /** Call this when the host is not a leader, because it would miss a rotation. */
+    /** Call this during a rotation, whose old key may have been stolen, and on a follower, which would miss one. */
     synchronized void forgetCurrent() throws IOException {
         if (keys().containsKey(currentId)) {
             currentFile.delete();
@@ -110,7 +109,9 @@ public final class MasterKeys {
         }
     }
 
-    private void setCurrent(String id) throws IOException {
+    /** Chooses the saved key that stays in use if the cluster is deleted. */
+    synchronized void setCurrent(MasterKey key) throws IOException {
+        String id = key.id();
         if (!id.equals(currentId)) {
             currentFile.write(id.getBytes(StandardCharsets.US_ASCII));
             currentId = id;

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,6 +144,7 @@ class KeyHandoverTest {
         awaitKeys(b);
         awaitKeys(c);
         assertThat(a.store.keys().current(driver(a))).isEqualTo(TestTree.MASTER);
+        await().until(() -> Files.exists(a.host.data().resolve("snapshot-keys/current")));
         deleteCluster();
         handovers.get(a).close();
         a.stop();
@@ -231,5 +233,29 @@ class KeyHandoverTest {
 
         assertThat(warning.unlinkWarnings(b.id)).singleElement().asString().contains("shop/data");
         assertThat(warning.unlinkWarnings(c.id)).isEmpty();
+    }
+
+    @Test
+    void hostsThatLeaveTheClusterKeepTheirKeysUntilTwoControlPlaneNodesHaveThem() throws IOException {
+        site.setLeaving(Set.of(b.id, c.id));
+        await().during(Duration.ofMillis(500)).until(() -> !c.store.keys().all().isEmpty());
+
+        site.setLeaving(Set.of(c.id));
+        awaitKeys(c);
+    }
+
+    @Test
+    void aClusterThatIsDeletedDuringARotationLeavesNoCurrentKey() throws IOException {
+        Path current = a.host.data().resolve("snapshot-keys/current");
+        await().until(() -> Files.exists(current));
+        Cluster cluster = clusters(a).get(Cluster.KEY).orElseThrow().value();
+        Cluster rotating = cluster.withRotation(cluster.rotation().request());
+        a.group.commit(Commit.of(Actor.SYSTEM, clusters(a).put(Cluster.KEY, rotating)));
+        await().until(() -> Files.notExists(current));
+        assertThat(a.store.keys().current(driver(a))).isEqualTo(TestTree.MASTER);
+
+        deleteCluster();
+
+        assertThat(a.store.keys().current(driver(a))).isNotEqualTo(TestTree.MASTER);
     }
 }
