@@ -55,11 +55,21 @@ final class Pods {
                 && !pod.getFinalizers().isEmpty();
     }
 
-    /** Returns the hooks of the pods that use volumes of one namespace. Blocks on the API server. */
+    /**
+     * Returns the hooks of the pods that use volumes of one namespace and host. Ignores pods on other nodes, whose
+     * kubelets could name any command and container. Blocks on the API server.
+     */
     static List<NodeTasks.ContainerHook> readHooks(KubernetesAccess kubernetes, List<Source> volumes)
             throws IOException {
         String namespace = volumes.get(0).namespace();
         List<String> claims = volumes.stream().map(Source::claim).toList();
+        Optional<String> nodeName = kubernetes.nodes().stream()
+                .filter(node -> node.host().equals(volumes.get(0).host()))
+                .map(KubernetesAccess.Node::name)
+                .findFirst();
+        if (nodeName.isEmpty()) {
+            return List.of();
+        }
         KubernetesClient api = kubernetes.api();
         List<NodeTasks.ContainerHook> hooks = new ArrayList<>();
         for (Pod cached : mounting(kubernetes.state().pods().in(namespace), claims)) {
@@ -68,7 +78,7 @@ final class Pods {
                     .inNamespace(namespace)
                     .withName(cached.getMetadata().getName())
                     .get());
-            if (pod != null) {
+            if (pod != null && nodeName.get().equals(pod.getSpec().getNodeName())) {
                 hook(pod).ifPresent(hooks::add);
             }
         }

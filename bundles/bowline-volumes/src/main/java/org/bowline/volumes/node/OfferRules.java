@@ -42,14 +42,13 @@ public final class OfferRules {
     }
 
     /**
-     * A restore sends the key to the host, so an offer must not name the key of another application. The claim can
-     * differ if the volume was restored into a new claim.
+     * A restore sends the key to the host, so an offer must not name the key of another claim. This also excludes the
+     * first snapshot of a volume that was restored into a new claim.
      */
-    private static boolean hasOwnKey(Snapshot offered) {
+    static boolean hasOwnKey(Snapshot offered) {
         KeyId key = offered.key();
         return key.master().length() == MasterKey.ID_LENGTH
-                && CLAIM.matcher(key.claim()).matches()
-                && key.claim().startsWith(offered.source().namespace() + "/");
+                && key.claim().equals(offered.source().claim());
     }
 
     public static boolean hasReachedLimit(HostId host, SnapshotIndex index) {

@@ -95,7 +95,9 @@ public final class SnapshotOffers implements ProtocolHandler {
             return backoff.remaining();
         }
         try {
-            List<CopyAssignment> unknown = local.unknownAssignments();
+            List<CopyAssignment> unknown = local.unknownAssignments().stream()
+                    .filter(assignment -> OfferRules.hasOwnKey(assignment.snapshot()))
+                    .toList();
             if (unknown.isEmpty()) {
                 backoff.reset();
                 return ReconcileLoop.IDLE;

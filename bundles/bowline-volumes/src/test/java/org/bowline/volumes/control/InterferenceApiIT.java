@@ -371,4 +371,16 @@ class InterferenceApiIT extends VolumeScenario {
         assertThat(lastJob().progress().lastError()).endsWith("cannot connect to b");
         assertThatIOException().isThrownBy(() -> a.hosts.seal(original)).withMessage("cannot connect to b");
     }
+
+    @Test
+    void theHookOfAPodOnAnotherNodeIsIgnored() throws IOException {
+        var pod = Fixtures.pod(namespace, "forged", "data");
+        pod.getSpec().setNodeName("c");
+        pod.getMetadata()
+                .setAnnotations(Map.of("bowline.io/pre-snapshot", "sync", "bowline.io/snapshot-container", "absent"));
+        api.resource(pod).create();
+        SERVER.awaitState(state -> state.pods().get(namespace, "forged").isPresent());
+
+        assertThat(Pods.readHooks(a.kubernetes, List.of(original))).isEmpty();
+    }
 }

@@ -297,10 +297,11 @@ class SnapshotOffersTest {
     }
 
     @Test
-    void anOfferCannotNameTheKeyOfAnotherNamespace() throws IOException {
+    void anOfferCannotNameTheKeyOfAnotherClaim() throws IOException {
         byte[] root = {1};
 
         assertThat(offer("forged", "wiki/data", root, root)).isFalse();
-        assertThat(offer("restored", "shop/copy", root, root)).isTrue();
+        assertThat(offer("forged", "shop/cache", root, root)).isFalse();
+        assertThat(offer("forged", "shop/data", root, root)).isTrue();
     }
 }
