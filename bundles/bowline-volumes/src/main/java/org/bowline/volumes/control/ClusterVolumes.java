@@ -58,15 +58,18 @@ public record ClusterVolumes(
         Source source = volume.source();
         boolean taken = snapshots
                 .newest(source)
-                .filter(last -> last.trigger() == Trigger.RELEASED
-                        && !copies.keyHolders(last).isEmpty())
+                .filter(last -> last.trigger() == Trigger.RELEASED && copies.hasLinkedKeyHolder(last))
                 .isPresent();
         return switch (volume.use()) {
             case BOUND -> false;
             case REPLACED -> !taken;
             case UNUSED -> !taken && !awaitsBackup(source) && !policy.excludes(source.namespace());
             case UNRECORDED ->
-                snapshots.ofUnrecorded(source).isEmpty() && !OfferRules.hasReachedLimit(source.host(), snapshots);
+                snapshots
+                                .ofUnrecorded(source)
+                                .filter(copies::hasLinkedKeyHolder)
+                                .isEmpty()
+                        && !OfferRules.hasReachedLimit(source.host(), snapshots);
         };
     }
 

@@ -106,7 +106,10 @@ final class ScheduledSnapshots {
 
     /** Only its host vouches for the volume, so the result does not affect the status of the namespace. */
     private void takeUnrecorded(Source volume) throws IOException {
-        if (catalog.index().ofUnrecorded(volume).isEmpty()) {
+        if (catalog.index()
+                .ofUnrecorded(volume)
+                .filter(catalog.copies()::hasLinkedKeyHolder)
+                .isEmpty()) {
             snapshotter.take(
                     List.of(volume),
                     SnapshotIndex.nameForUnrecorded(volume),

@@ -52,6 +52,11 @@ public record Copies(Map<HostId, HolderReport> reports, Map<HostId, Set<String>>
         return !reachableKeyHolders(snapshot).isEmpty();
     }
 
+    /** Returns whether a linked host can decrypt the snapshot, even if it is unreachable now. */
+    public boolean hasLinkedKeyHolder(Snapshot snapshot) {
+        return !keyHolders(snapshot).isEmpty();
+    }
+
     public List<HostId> reachableKeyHolders(Snapshot snapshot) {
         return keyHolders(snapshot).stream().filter(this::isReachable).toList();
     }

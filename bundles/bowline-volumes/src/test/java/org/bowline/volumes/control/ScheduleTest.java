@@ -21,6 +21,7 @@ import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
+import org.bowline.volumes.state.SnapshotIndex;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
@@ -204,6 +205,19 @@ class ScheduleTest {
     void aLastSnapshotIsTakenAgainIfNoLinkedHostHasItsKey() {
         Snapshot.Source unused = cluster.addVolume("wiki/data", A, VolumeIndex.Use.UNUSED);
         cluster.add(unused, Snapshot.Trigger.RELEASED, 1, A);
+        assertThat(cluster.view().needsLastSnapshot(cluster.volumes.get(1))).isFalse();
+
+        cluster.keyHolders.clear();
+        assertThat(cluster.view().needsLastSnapshot(cluster.volumes.get(1))).isTrue();
+    }
+
+    @Test
+    void anUnrecordedVolumeIsSnapshottedAgainIfNoLinkedHostHasTheKey() {
+        Snapshot.Source volume = cluster.addVolume("wiki/data", A, Use.UNRECORDED);
+        Snapshot taken = cluster.add(volume, Snapshot.Trigger.RECOVERED, 1, A);
+        String name = SnapshotIndex.nameForUnrecorded(volume);
+        cluster.snapshots.set(
+                0, new Snapshot(1, name, taken.trigger(), volume, taken.contents(), taken.holders(), false));
         assertThat(cluster.view().needsLastSnapshot(cluster.volumes.get(1))).isFalse();
 
         cluster.keyHolders.clear();
