@@ -45,11 +45,11 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
 
     @Override
     public Rescue planRescue(HostId host, Optional<HostId> successor) {
-        return new Rescue(Plan.titled("").warning("loses writes").build(), Map.of("volume", Instant.EPOCH));
+        return new Rescue(Plan.titled("").warning("loses writes").build(), Map.of("volume", 7L));
     }
 
     @Override
-    public void rescue(HostId host, Optional<HostId> successor, Map<String, Instant> copies) throws IOException {
+    public void rescue(HostId host, Optional<HostId> successor, Map<String, Long> copies) throws IOException {
         receiver = successor;
         if (!moved) {
             throw new IOException("restoring " + copies);
@@ -180,7 +180,7 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         fleet.skipUntil(
                 Duration.ofSeconds(2),
                 () -> operation().steps().stream()
-                        .anyMatch(step -> step.message().contains("restoring {volume=" + Instant.EPOCH)));
+                        .anyMatch(step -> step.message().contains("restoring {volume=7}")));
     }
 
     @Test

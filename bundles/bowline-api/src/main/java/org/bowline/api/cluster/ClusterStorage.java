@@ -43,9 +43,9 @@ public interface ClusterStorage {
      * A planned restore of a lost host's data.
      *
      * @param plan says which writes are lost
-     * @param copies the time of the copy that the plan names, by the id of each volume that can be restored
+     * @param copies the serial number of the copy that the plan names, by the id of each volume that can be restored
      */
-    record Rescue(Plan plan, Map<String, Instant> copies) {
+    record Rescue(Plan plan, Map<String, Long> copies) {
         public Rescue {
             copies = Map.copyOf(copies);
         }
@@ -64,7 +64,7 @@ public interface ClusterStorage {
      * @param copies see {@link Rescue#copies}. No other volume and no older copy may be restored
      * @throws IOException until all of these volumes are on other hosts; users see the message
      */
-    void rescue(HostId host, Optional<HostId> successor, Map<String, Instant> copies) throws IOException;
+    void rescue(HostId host, Optional<HostId> successor, Map<String, Long> copies) throws IOException;
 
     /** Describes the removal of a node without an evacuation. Must work while the cluster is down. */
     Plan planLoss(HostId node) throws IOException;

@@ -1,6 +1,5 @@
 package org.bowline.api.cluster;
 
-import java.time.Instant;
 import java.util.Map;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param why what the restore is doing or waiting for; empty until it has begun
  * @since 4.0
  */
-public record Handover(HostId host, @Nullable HostId successor, Map<String, Instant> copies, String why) {
+public record Handover(HostId host, @Nullable HostId successor, Map<String, Long> copies, String why) {
     public Handover {
         copies = Map.copyOf(copies);
     }

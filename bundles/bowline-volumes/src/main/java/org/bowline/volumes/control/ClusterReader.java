@@ -135,6 +135,12 @@ public final class ClusterReader {
         return with(VolumeIndexer.index(records.all(), reported, ClusterState.of(objects)));
     }
 
+    /** Blocks on the API server, unless the cache shows that it does not respond. */
+    ClaimUsers users(String namespace) throws IOException {
+        freshState();
+        return ClaimUsers.read(kubernetes.api(), namespace);
+    }
+
     /** Returns the informer cache, or throws if it is stale. */
     ClusterState freshState() throws IOException {
         ClusterState state = kubernetes.state();

@@ -60,15 +60,21 @@ record DepartureRules(ClusterVolumes cluster) {
         return plan;
     }
 
-    /** Plans to restore a host's volumes from the newest snapshots that other hosts have. */
-    ClusterStorage.Rescue rescue(HostId host, Optional<HostId> successor, Instant now) {
+    /**
+     * Plans to restore a host's volumes from the newest snapshots that other hosts can read.
+     *
+     * @param users by namespace; lacks those that could not be read
+     */
+    ClusterStorage.Rescue rescue(HostId host, Optional<HostId> successor, Map<String, ClaimUsers> users, Instant now) {
         Plan.Builder plan = newPlan(List.of(host));
         KeyLossWarning.of(host, cluster.name(host), cluster.snapshots(), cluster.copies())
                 .ifPresent(plan::warning);
-        Map<String, Instant> copies = new HashMap<>();
+        Map<String, Long> copies = new HashMap<>();
         for (Volume volume : currentOn(host)) {
             Source source = volume.source();
-            Optional<Snapshot> snapshot = newestElsewhere(source);
+            ClaimUsers known = users.get(source.namespace());
+            List<Source> group = known == null ? List.of(source) : mountedWith(source, known);
+            Optional<Snapshot> snapshot = newestCommon(source, group);
             if (snapshot.isPresent()) {
                 add(
                         plan,
@@ -76,9 +82,13 @@ record DepartureRules(ClusterVolumes cluster) {
                         "is restored on %s from the snapshot %s"
                                 .formatted(target(successor), snapshot.get().name()));
                 new RestoreWarnings(cluster, now, plan).describeLoss(volume, snapshot.get());
-                copies.put(source.volume(), snapshot.get().time());
+                copies.put(source.volume(), snapshot.get().number());
             } else {
-                add(plan, volume, "is not restored, because no other reachable host has a snapshot of it");
+                String wanted = group.size() > 1 ? "all volumes of its pods" : "it";
+                add(
+                        plan,
+                        volume,
+                        "is not restored, because the other reachable hosts have no readable snapshot of " + wanted);
                 plan.warning(
                         "Pods that use %s stay down until you restore or reset the volume".formatted(source.claim()));
             }
@@ -86,7 +96,57 @@ record DepartureRules(ClusterVolumes cluster) {
         if (!copies.isEmpty()) {
             warnOtherNode(plan, successor);
         }
+        if (!users.keySet().containsAll(namespacesWithSeveralVolumes(host))) {
+            plan.warning(
+                    "The Kubernetes API does not respond. If the volumes of one pod get different snapshots in this plan, you must restore them with volume:restore");
+        }
         return new ClusterStorage.Rescue(plan.build(), copies);
+    }
+
+    /** Returns the namespaces in which a volume of the host could share a pod with another volume. */
+    List<String> namespacesWithSeveralVolumes(HostId host) {
+        return currentOn(host).stream()
+                .map(volume -> volume.source().namespace())
+                .distinct()
+                .filter(namespace -> currentIn(namespace).size() > 1)
+                .toList();
+    }
+
+    /** Returns the volumes that {@link VolumePlanner} restores from one snapshot, including the given one. */
+    List<Source> mountedWith(Source volume, ClaimUsers users) {
+        Set<String> claims = users.mountedWith(volume.claim());
+        return currentIn(volume.namespace()).stream()
+                .filter(other -> claims.contains(other.claim()))
+                .toList();
+    }
+
+    private List<Source> currentIn(String namespace) {
+        return cluster.volumes().in(namespace).stream()
+                .filter(Volume::isCurrent)
+                .map(Volume::source)
+                .toList();
+    }
+
+    private Optional<Snapshot> newestCommon(Source volume, List<Source> group) {
+        return cluster.snapshots().ofVolume(volume.volume()).stream()
+                .filter(snapshot -> group.stream().allMatch(member -> survivesItsHost(member, snapshot.name())))
+                .findFirst();
+    }
+
+    /** A stolen host may still be reachable, but neither its copies nor its keys count. */
+    private boolean survivesItsHost(Source volume, String snapshotName) {
+        return cluster.snapshots().named(volume, snapshotName).filter(cluster.copies()::isAvailableElsewhere).stream()
+                .flatMap(snapshot -> cluster.copies().reachableKeyHolders(snapshot).stream())
+                .anyMatch(holder -> !holder.equals(volume.host()));
+    }
+
+    /** Returns whether a snapshot needs a key of the host that no remaining control-plane node has yet. */
+    boolean hasKeyToHandOver(HostId host) {
+        return cluster.snapshots().all().stream()
+                .map(cluster.copies()::keyHolders)
+                .filter(holders -> holders.contains(host))
+                .anyMatch(holders ->
+                        holders.stream().noneMatch(other -> cluster.isStaying(other) && cluster.servesApi(other)));
     }
 
     /** Returns those of the given volumes that are still their claims' current ones. */

@@ -15,7 +15,9 @@ import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.keys.KeyId;
 import org.bowline.volumes.node.NodeTasks.Space;
+import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -31,9 +33,8 @@ final class NodeChoice {
      * Volumes that go to one node.
      *
      * @param pods the pods that must be able to run there
-     * @param copied false if the new volumes start empty
      */
-    record Demand(List<Source> volumes, List<Pod> pods, boolean copied) {}
+    record Demand(List<Source> volumes, List<Pod> pods, Job.Type type) {}
 
     /**
      * @param obstacles why the node cannot run the pods
@@ -53,13 +54,16 @@ final class NodeChoice {
 
     private final ClusterVolumes cluster;
     private final Scheduling scheduling;
+    private final String master;
     private final Disks disks;
     private final Map<HostId, Space> remaining = new HashMap<>();
     private final List<Source> planned = new ArrayList<>();
 
-    NodeChoice(ClusterVolumes cluster, Scheduling scheduling, Disks disks) {
+    /** @param master the id of the master key for new snapshots */
+    NodeChoice(ClusterVolumes cluster, Scheduling scheduling, String master, Disks disks) {
         this.cluster = cluster;
         this.scheduling = scheduling;
+        this.master = master;
         this.disks = disks;
     }
 
@@ -72,7 +76,7 @@ final class NodeChoice {
                 .sorted(preferredFirst.thenComparing(preference(demand.volumes().get(0))))
                 .toList()) {
             List<String> obstacles = obstacles(node, demand);
-            boolean needsSpace = obstacles.isEmpty() && demand.copied();
+            boolean needsSpace = obstacles.isEmpty() && demand.type() != Job.Type.RESET;
             boolean excluded =
                     !obstacles.isEmpty() && (!node.runsWorkloads() || scheduling.excludes(node.name(), demand.pods()));
             Candidate candidate =
@@ -132,7 +136,9 @@ final class NodeChoice {
         for (Source volume : demand.volumes()) {
             long bytes =
                     cluster.volumes().find(volume.volume()).map(Volume::bytes).orElse(0L);
+            KeyId key = keyOfTransfer(volume, demand);
             long held = cluster.snapshots().ofVolume(volume.volume()).stream()
+                    .filter(snapshot -> snapshot.key().equals(key))
                     .filter(snapshot -> cluster.copies().of(snapshot).contains(host))
                     .findFirst()
                     .map(snapshot -> snapshot.contents().bytes())
@@ -142,6 +148,17 @@ final class NodeChoice {
         }
         return new Space(
                 free.volumes() - files - (free.sameDisk() ? fetched : 0), free.store() - fetched, free.sameDisk());
+    }
+
+    /**
+     * Only snapshots with the same key share chunks. A move takes a new snapshot, and a restore usually fetches the
+     * newest.
+     */
+    private KeyId keyOfTransfer(Source volume, Demand demand) {
+        KeyId current = new KeyId(master, volume.claim(), volume.host());
+        return demand.type() == Job.Type.MOVE
+                ? current
+                : cluster.snapshots().newest(volume).map(Snapshot::key).orElse(current);
     }
 
     /**

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,7 +121,10 @@ public final class NodeEvacuation implements ClusterStorage {
         }
     }
 
-    /** Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot. */
+    /**
+     * Starts the next move. Throws until the node has neither a current volume nor the only copy of a snapshot or its
+     * key.
+     */
     @Override
     public void evacuate(HostId host, Optional<HostId> successor) throws IOException {
         requireNoJob(host);
@@ -133,6 +138,11 @@ public final class NodeEvacuation implements ClusterStorage {
             requireReady(cluster, successor);
             startMove(namespace, moving, successor);
             throw new IOException("Moving the volumes of " + namespace);
+        }
+        if (new DepartureRules(cluster).hasKeyToHandOver(host)) {
+            throw cluster.copies().isReachable(host)
+                    ? new IOException("Waiting for another control-plane node to get the keys of the snapshots")
+                    : unreachable(cluster.name(host));
         }
         for (Snapshot snapshot : cluster.snapshots().assignedTo(host)) {
             boolean noOtherCopy = cluster.copies().of(snapshot).stream()
@@ -154,31 +164,59 @@ public final class NodeEvacuation implements ClusterStorage {
 
     @Override
     public Rescue planRescue(HostId host, Optional<HostId> successor) throws IOException {
-        return new DepartureRules(reader.withoutCluster()).rescue(host, successor, Instant.now());
+        DepartureRules rules = new DepartureRules(reader.withoutCluster());
+        Map<String, ClaimUsers> users = new HashMap<>();
+        try {
+            for (String namespace : rules.namespacesWithSeveralVolumes(host)) {
+                users.put(namespace, reader.users(namespace));
+            }
+        } catch (IOException e) { // the plan warns about this
+            LOG.debug("Cannot read which volumes share a pod", e);
+        }
+        return rules.rescue(host, successor, users, Instant.now());
     }
 
     /** Restores one namespace at a time, so that each plan sees the remaining space. A refused one blocks no other. */
     @Override
-    public void rescue(HostId host, Optional<HostId> successor, Map<String, Instant> copies) throws IOException {
+    public void rescue(HostId host, Optional<HostId> successor, Map<String, Long> copies) throws IOException {
         requireNoJob(host);
         ClusterVolumes cluster = reader.live();
-        List<Source> lost = new DepartureRules(cluster).toRestore(host, copies.keySet());
+        DepartureRules rules = new DepartureRules(cluster);
+        List<Source> lost = rules.toRestore(host, copies.keySet());
         if (lost.isEmpty()) {
             return;
         }
         requireReady(cluster, successor);
         List<String> problems = new ArrayList<>();
         for (String namespace : lost.stream().map(Source::namespace).distinct().toList()) {
-            Replacement restore = new Replacement(Job.Type.RESTORE, namespace, lost::contains, "", "");
-            try {
-                replacements.startAutomatically(restore.preferring(successor), copies);
-            } catch (RefusedException e) {
-                problems.add("Cannot restore the volumes of " + namespace + " yet. " + e.detail());
-                continue;
+            for (Set<Source> volumes : restoreAttempts(rules, namespace, lost)) {
+                Replacement restore = new Replacement(Job.Type.RESTORE, namespace, volumes::contains, "", "");
+                try {
+                    replacements.startAutomatically(restore.preferring(successor), copies);
+                } catch (RefusedException e) {
+                    problems.add("Cannot restore the volumes of " + namespace + " yet. " + e.detail());
+                    continue;
+                }
+                throw new IOException("Restoring the volumes of " + namespace);
             }
-            throw new IOException("Restoring the volumes of " + namespace);
         }
         throw new IOException(problems.get(0) + ". If this lasts, use volume:restore or volume:reset");
+    }
+
+    /**
+     * Starts with the whole namespace, whose pods may need each other. If that is refused, each pod's volumes follow.
+     */
+    private Set<Set<Source>> restoreAttempts(DepartureRules rules, String namespace, List<Source> lost)
+            throws IOException {
+        List<Source> all =
+                lost.stream().filter(volume -> volume.matches(namespace)).toList();
+        Set<Set<Source>> attempts = new LinkedHashSet<>();
+        attempts.add(Set.copyOf(all));
+        if (all.size() > 1) {
+            ClaimUsers users = reader.users(namespace);
+            all.forEach(volume -> attempts.add(Set.copyOf(rules.mountedWith(volume, users))));
+        }
+        return attempts;
     }
 
     /** Kubernetes taints a new node for a moment, which would send the volumes to another one. */

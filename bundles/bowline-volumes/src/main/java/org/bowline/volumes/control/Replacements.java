@@ -26,6 +26,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.volumes.control.VolumeIndex.Volume;
+import org.bowline.volumes.node.MasterKeys;
 import org.bowline.volumes.node.NodeTasks;
 import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Jobs;
@@ -127,7 +128,7 @@ public final class Replacements {
         ApiCalls.forEach(api.nodes(), objects::add);
         Scheduling scheduling = new Scheduling(ClusterState.of(objects));
         ApiCalls.forEach(api.pods().inAnyNamespace(), scheduling::add);
-        return new NodeChoice(cluster, scheduling, tasks::space);
+        return new NodeChoice(cluster, scheduling, MasterKeys.currentIdOf(kubernetes), tasks::space);
     }
 
     /** Refuses unless each claim can be deleted and created again. */
@@ -195,8 +196,8 @@ public final class Replacements {
         startAutomatically(new Replacement(type, namespace, volumes, "", ""), Map.of());
     }
 
-    /** @param confirmed the time of the oldest snapshot that a user has agreed to restore, by volume */
-    void startAutomatically(Replacement request, Map<String, Instant> confirmed) throws IOException {
+    /** @param confirmed the number of the oldest snapshot that a user has agreed to restore, by volume */
+    void startAutomatically(Replacement request, Map<String, Long> confirmed) throws IOException {
         List<Run<Job>> failures = jobs.history(request.namespace()).stream()
                 .filter(run -> run.state().type() == request.type())
                 .takeWhile(run -> run.failed() && !run.state().hasSwitched())
@@ -216,11 +217,10 @@ public final class Replacements {
         jobs.start(Jobs.newId(), prepared.job(), Actor.SYSTEM);
     }
 
-    private void requireConfirmed(Job job, Map<String, Instant> confirmed) throws IOException {
+    private void requireConfirmed(Job job, Map<String, Long> confirmed) throws IOException {
         Set<Long> numbers = job.items().stream().map(Job.Item::snapshot).collect(Collectors.toSet());
         for (Snapshot snapshot : reader.withoutCluster().snapshots().find(one -> numbers.contains(one.number()))) {
-            if (snapshot.time()
-                    .isBefore(confirmed.getOrDefault(snapshot.source().volume(), Instant.MAX))) {
+            if (snapshot.number() < confirmed.getOrDefault(snapshot.source().volume(), Long.MAX_VALUE)) {
                 throw new RefusedException(
                         SnapshotRefusals.NO_COPY,
                         "The newest available snapshot of %s is %s, which loses more data than was confirmed"

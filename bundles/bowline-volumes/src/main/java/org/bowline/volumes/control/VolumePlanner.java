@@ -295,7 +295,8 @@ final class VolumePlanner {
             throw new RefusedException(SnapshotRefusals.INVALID_CLAIM, claim + " already has a volume");
         }
         Snapshot snapshot = available(original, snapshotName(List.of(original)));
-        HostId to = target(new Demand(List.of(original), users.expected(List.of(claim)), true), node -> true);
+        Demand demand = new Demand(List.of(original), users.expected(List.of(claim)), request.type());
+        HostId to = target(demand, node -> true);
         add(
                 new Transfer(claim, null, to, snapshot.number()),
                 "is created on %s from the snapshot %s of %s"
@@ -321,7 +322,7 @@ final class VolumePlanner {
 
     private Demand demand(List<Source> volumes) {
         return new Demand(
-                volumes, users.expected(users.mountedWith(volumes.get(0).claim())), request.type() != Job.Type.RESET);
+                volumes, users.expected(users.mountedWith(volumes.get(0).claim())), request.type());
     }
 
     private static Predicate<Node> beside(List<Source> kept) {

@@ -158,7 +158,7 @@ class DepartureApiIT extends VolumeScenario {
         snapshot("latest");
         Files.writeString(rows(original), "lost");
         powerOff(b);
-        Map<String, Instant> copies =
+        Map<String, Long> copies =
                 evacuation().planRescue(b.id, Optional.of(c.id)).copies();
 
         assertThatIOException()
@@ -174,13 +174,25 @@ class DepartureApiIT extends VolumeScenario {
 
     @Test
     void aSnapshotThatIsOlderThanTheConfirmedOneIsNotRestored() throws Exception {
-        Map<String, Instant> copies =
-                Map.of(original.volume(), snapshot("older").time().plusSeconds(60));
+        Map<String, Long> copies = Map.of(original.volume(), snapshot("older").number() + 1);
         powerOff(b);
 
         assertThatIOException()
                 .isThrownBy(() -> evacuation().rescue(b.id, Optional.empty(), copies))
                 .withMessageContainingAll("than was confirmed", "volume:restore");
         assertThat(a.jobs.history(namespace)).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatCannotBeRestoredDoesNotBlockThoseOfOtherPods() throws Exception {
+        Snapshot.Source cache = createVolume("cache");
+        Map<String, Long> copies = Map.of(original.volume(), snapshot("latest").number(), cache.volume(), 1L);
+        powerOff(b);
+
+        assertThatIOException()
+                .isThrownBy(() -> evacuation().rescue(b.id, Optional.empty(), copies))
+                .withMessageContaining("Restoring");
+
+        assertThat(lastJob().state().oldVolumes()).containsExactly(original);
     }
 }

@@ -5,6 +5,7 @@ import static org.bowline.volumes.TestCluster.A;
 import static org.bowline.volumes.TestCluster.B;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,12 +68,52 @@ class DepartureRulesTest {
         cluster.add(Snapshot.Trigger.SCHEDULED, 5, A);
         cluster.addVolume("logs/data", A, Use.BOUND);
 
-        ClusterStorage.Rescue rescue = rules().rescue(A, Optional.of(B), Instant.now());
+        ClusterStorage.Rescue rescue = rules().rescue(A, Optional.of(B), Map.of(), Instant.now());
 
-        assertThat(rescue.copies()).isEqualTo(Map.of(cluster.data.volume(), copied.time()));
+        assertThat(rescue.copies()).isEqualTo(Map.of(cluster.data.volume(), copied.number()));
         assertThat(rescue.plan().changes()).anyMatch(change -> change.what().contains("restored on edge-b"));
         assertThat(rescue.plan().warnings())
                 .anyMatch(text -> text.contains("shop/data loses the changes since " + copied.time()))
                 .anyMatch(text -> text.contains("logs/data stay down"));
+    }
+
+    @Test
+    void aRescueDoesNotCountOnTheKeysOfAStolenHost() {
+        cluster.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
+        cluster.keyHolders.retainAll(Set.of(A));
+
+        ClusterStorage.Rescue rescue = rules().rescue(A, Optional.empty(), Map.of(), Instant.now());
+
+        assertThat(rescue.copies()).isEmpty();
+        assertThat(rescue.plan().warnings()).anyMatch(text -> text.contains("has a key"));
+    }
+
+    @Test
+    void aRescuePlansOneSnapshotForAllVolumesOfAPod() {
+        Snapshot.Source log = cluster.addVolume("shop/log", A, Use.BOUND);
+        Map<String, ClaimUsers> users =
+                Map.of("shop", new ClaimUsers(List.of(Fixtures.pod("shop", "database", "data", "log")), List.of()));
+        Snapshot ofData = cluster.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
+        assertThat(rules().rescue(A, Optional.empty(), users, Instant.now()).copies())
+                .isEmpty();
+
+        Snapshot ofLog = cluster.add(log, Snapshot.Trigger.SCHEDULED, 20, A, B);
+        cluster.add(Snapshot.Trigger.SCHEDULED, 5, A, B);
+        cluster.add(log, Snapshot.Trigger.SCHEDULED, 5, A);
+        assertThat(rules().rescue(A, Optional.empty(), users, Instant.now()).copies())
+                .isEqualTo(Map.of(cluster.data.volume(), ofData.number(), log.volume(), ofLog.number()));
+    }
+
+    @Test
+    void aLeavingNodeMustHandOverTheKeysThatSnapshotsNeed() {
+        cluster.leaving.add(B);
+        cluster.keyHolders.retainAll(Set.of(B));
+        assertThat(rules().hasKeyToHandOver(B)).isFalse();
+
+        cluster.add(Snapshot.Trigger.SCHEDULED, 5, A);
+        assertThat(rules().hasKeyToHandOver(B)).isTrue();
+
+        cluster.keyHolders.add(A);
+        assertThat(rules().hasKeyToHandOver(B)).isFalse();
     }
 }

@@ -35,6 +35,7 @@ import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.tree.TestTree;
 import org.junit.jupiter.api.Test;
 
 class VolumePlannerTest {
@@ -43,11 +44,13 @@ class VolumePlannerTest {
 
     private final List<HasMetadata> nodes = new ArrayList<>();
     private final Map<HostId, Space> free = new HashMap<>();
+    private String master = TestTree.MASTER.id();
 
     private Decision plan(Replacement request, Instant now) throws RefusedException {
         NodeChoice choice = new NodeChoice(
                 cluster.view(),
                 new Scheduling(ClusterState.of(nodes)),
+                master,
                 host -> free.getOrDefault(host, new Space(9999, 9999, true)));
         return VolumePlanner.plan(request, cluster.view(), new ClaimUsers(pods, List.of()), choice, now);
     }
@@ -375,5 +378,15 @@ class VolumePlannerTest {
 
         assertRefused(SnapshotRefusals.NO_KEY, () -> restore("shop", "", ""));
         assertRefused(SnapshotRefusals.NO_KEY, () -> restore("shop", "1m", ""));
+    }
+
+    @Test
+    void onlyACopyWithTheCurrentKeyReducesTheSpaceForAMove() throws Exception {
+        cluster.add(SCHEDULED, 5, A, B);
+        free.put(B, new Space(999, 99, false));
+        assertThat(move("edge-b").transfers()).hasSize(1);
+
+        master = "rotated";
+        assertRefused(SnapshotRefusals.NO_NODE, () -> move("edge-b"));
     }
 }
