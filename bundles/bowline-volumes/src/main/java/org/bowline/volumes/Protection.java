@@ -260,8 +260,13 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         if (needsNode()) {
             return "Add a node to the cluster. To accept the risk, set the number of copies to 0.";
         }
-        String fix = "Check the nodes and their free disk space, and then run volume:snapshot "
-                + volume.source().namespace() + ".";
+        boolean full = failure.contains(SnapshotRefusals.FULL_DETAIL)
+                || cluster.nodes().stream().map(Node::host).anyMatch(this::lacksSpace);
+        String firstStep = full
+                ? "After a key rotation, a move or a restore, a volume needs space for a second full copy. Free disk space or raise diskPercent in the settings bowline.snapshots"
+                : "Check the nodes and their free disk space";
+        String fix =
+                firstStep + ", and then run volume:snapshot " + volume.source().namespace() + ".";
         return cluster.nodes().stream()
                 .filter(node -> isBlockedByRecovered(node.host()))
                 .findFirst()
@@ -269,10 +274,12 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                 .orElse(fix);
     }
 
+    private boolean lacksSpace(HostId host) {
+        return cluster.copies().isFull(host) && !cluster.copies().problem(host).isEmpty();
+    }
+
     private boolean isBlockedByRecovered(HostId host) {
-        return cluster.copies().isFull(host)
-                && !cluster.copies().problem(host).isEmpty()
-                && cluster.snapshots().assignedTo(host).stream().anyMatch(Snapshot::isRecovered);
+        return lacksSpace(host) && cluster.snapshots().assignedTo(host).stream().anyMatch(Snapshot::isRecovered);
     }
 
     private String howToGetBackup() {

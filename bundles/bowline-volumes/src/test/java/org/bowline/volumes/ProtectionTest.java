@@ -19,6 +19,7 @@ import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
+import org.bowline.volumes.state.SnapshotRefusals;
 import org.junit.jupiter.api.Test;
 
 class ProtectionTest {
@@ -274,5 +275,14 @@ class ProtectionTest {
         cluster.lost.clear();
         assertThat(state("")).isEqualTo(State.PROTECTED);
         assertThat(status(0, "").note()).contains("edge-d", "site backup");
+    }
+
+    @Test
+    void aFullStoreNamesTheSecondCopyAndTheSetting() {
+        cluster.add(SCHEDULED, 16, A, B, C);
+
+        VolumeStatus status = status(0, "On edge-a, " + SnapshotRefusals.FULL_DETAIL);
+
+        assertThat(status.problem().orElseThrow().fix()).contains("second full copy", "diskPercent");
     }
 }

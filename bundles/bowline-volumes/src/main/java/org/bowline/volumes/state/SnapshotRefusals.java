@@ -65,6 +65,9 @@ public final class SnapshotRefusals {
             "The operation on the volumes did not complete",
             "Check the volumes with volume:list before you try again.");
 
+    /** The {@link #detail} of a full snapshot store. */
+    public static final String FULL_DETAIL = "the disk or its budget for snapshots is full";
+
     private SnapshotRefusals() {}
 
     public static boolean isFinal(IOException e) {
@@ -74,9 +77,7 @@ public final class SnapshotRefusals {
     /** Returns the message of an exception without the title and the fix of a refusal. */
     public static String detail(Throwable e) {
         if (e instanceof RefusedException refused) {
-            return refused.refusal() == Refusal.STORE_FULL
-                    ? "the disk or its budget for snapshots is full"
-                    : refused.detail();
+            return refused.refusal() == Refusal.STORE_FULL ? FULL_DETAIL : refused.detail();
         }
         return e.getMessage() == null || e instanceof FileSystemException ? e.toString() : e.getMessage();
     }

@@ -29,6 +29,8 @@ public final class RotationPlan {
                         "A pod that uses the Kubernetes API also trusts the old CA until you restart it. Service account tokens that you have copied, or stored in an immutable Secret, stop working")
                 .warning(
                         "The old keys work until the last step. If someone may use them from your network before then, check the workloads and role bindings afterwards, and rotate again")
+                .warning(
+                        "The next snapshot of each volume is a full copy. It fails if the disk budget for snapshots cannot hold the volume twice")
                 .warning("Existing site backups do not contain the new keys. Take a new one afterwards")
                 .build();
     }
