@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.bowline.api.ConditionWait;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
@@ -29,6 +31,10 @@ final class BlobLookup {
     /** A blob, together with a local archive that contains it. */
     record Found(CatalogItem archive, Images.Blob blob) {}
 
+    private interface Search {
+        Optional<Found> run() throws IOException;
+    }
+
     private final Images images;
     private final ContentStore store;
     private final Function<Runnable, Subscription> watch;
@@ -43,17 +49,35 @@ final class BlobLookup {
         this.maxWait = maxWait;
     }
 
+    Found awaitBlob(Repository repository, Digest digest) throws IOException {
+        return await(repository, digest, "BLOB_UNKNOWN", () -> find(repository.archives(), digest, blob -> true));
+    }
+
+    /**
+     * Prefers the oldest archive, so that an upload cannot break an image by declaring its manifest as a layer, or with
+     * another media type.
+     */
+    Found awaitManifest(Repository repository, Digest digest) throws IOException {
+        List<CatalogItem> oldestFirst = new ArrayList<>(repository.archives());
+        Collections.reverse(oldestFirst);
+        return await(
+                repository,
+                digest,
+                "MANIFEST_UNKNOWN",
+                () -> find(oldestFirst, digest, blob -> blob.manifestType().isPresent()));
+    }
+
     /**
      * Searches the local archives for a blob, waiting for any archives that are still syncing.
      *
      * @param unknown the error code if there is no such blob
      */
-    Found await(Repository repository, Digest digest, String unknown) throws IOException {
+    private Found await(Repository repository, Digest digest, String unknown, Search search) throws IOException {
         long deadline = System.nanoTime() + maxWait.toNanos();
         while (true) {
             List<CatalogItem> syncing = new ArrayList<>(repository.archives());
             syncing.removeIf(this::isHere); // do this first, or an archive that arrives concurrently would be missed
-            Optional<Found> found = find(repository, digest);
+            Optional<Found> found = search.run();
             if (found.isPresent()) {
                 return found.get();
             }
@@ -68,10 +92,11 @@ final class BlobLookup {
         }
     }
 
-    private Optional<Found> find(Repository repository, Digest digest) throws IOException {
-        for (CatalogItem archive : repository.archives()) {
+    private Optional<Found> find(List<CatalogItem> archives, Digest digest, Predicate<Images.Blob> wanted)
+            throws IOException {
+        for (CatalogItem archive : archives) {
             Images.Blob blob = blobs(archive).get(digest);
-            if (blob != null) {
+            if (blob != null && wanted.test(blob)) {
                 return Optional.of(new Found(archive, blob));
             }
         }

@@ -102,7 +102,7 @@ final class RegistryHandler extends Handler.Abstract {
         String reference = route.group(3);
         switch (route.group(2)) {
             case "manifests" -> manifest(response, repository, reference);
-            case "blobs" -> blob(response, lookup.await(repository, digest(reference), "BLOB_UNKNOWN"));
+            case "blobs" -> blob(response, lookup.awaitBlob(repository, digest(reference)));
             case "referrers" -> referrers.send(response, repository, digest(reference), query(request, "artifactType"));
             default -> tags(response, repository, route.group(1));
         }
@@ -138,10 +138,8 @@ final class RegistryHandler extends Handler.Abstract {
 
     private void manifest(Response response, Repository repository, String reference) throws IOException {
         Digest digest = reference.contains(":") ? digest(reference) : repository.resolve(reference);
-        BlobLookup.Found found = lookup.await(repository, digest, "MANIFEST_UNKNOWN");
-        String type = found.blob()
-                .manifestType()
-                .orElseThrow(() -> new RegistryException(404, "MANIFEST_UNKNOWN", digest + " is not a manifest."));
+        BlobLookup.Found found = lookup.awaitManifest(repository, digest);
+        String type = found.blob().manifestType().orElseThrow();
         send(response, type, found, 0, found.blob().size());
     }
 

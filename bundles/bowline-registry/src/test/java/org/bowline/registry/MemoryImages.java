@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,27 +28,35 @@ final class MemoryImages implements Images {
     private final TestIdentity host = new TestIdentity();
     private final List<CatalogItem> archives = new CopyOnWriteArrayList<>();
     private final Map<Digest, Blob> blobs = new ConcurrentHashMap<>();
+    private final Map<Digest, Blob> redeclared = new ConcurrentHashMap<>(); // by archive
     private final Map<Digest, byte[]> bytes = new ConcurrentHashMap<>();
 
     /** Adds an archive with one image, and returns the digest of the image's manifest. */
     Digest addImage(List<String> names) {
         Digest digest = addManifest("{\"image\":" + archives.size() + "}", Optional.empty());
         Image image = new Image(names, digest, List.of("linux/amd64"), 1, false);
-        archives.add(new CatalogItem(
-                store.put(bytes.get(digest)),
-                "images.tar",
-                1,
-                1,
-                Kind.IMAGE,
-                digest,
-                new Actor("admin", "test"),
-                host.id(),
-                Instant.EPOCH,
-                List.of(),
-                List.of(image),
+        archives.add(
                 0,
-                ""));
+                new CatalogItem(
+                        store.put(bytes.get(digest)),
+                        "images.tar",
+                        1,
+                        1,
+                        Kind.IMAGE,
+                        digest,
+                        new Actor("admin", "test"),
+                        host.id(),
+                        Instant.EPOCH,
+                        List.of(),
+                        List.of(image),
+                        0,
+                        ""));
         return digest;
+    }
+
+    /** Gives a manifest another type in one archive. Without a type, it is a layer there. */
+    void redeclare(CatalogItem archive, Digest manifest, Optional<String> type) {
+        redeclared.put(archive.digest(), new Blob(manifest, bytes.get(manifest).length, type));
     }
 
     /** @param annotations an ASCII-only JSON object, or an empty string */
@@ -73,7 +82,9 @@ final class MemoryImages implements Images {
 
     @Override
     public Map<Digest, Blob> blobs(CatalogItem archive) {
-        return blobs;
+        Map<Digest, Blob> all = new HashMap<>(blobs);
+        Optional.ofNullable(redeclared.get(archive.digest())).ifPresent(blob -> all.put(blob.digest(), blob));
+        return all;
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.bowline.api.content.Digest;
 import org.bowline.base.jetty.ConnectionLimiter;
 import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.TestIdentity;
+import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,22 @@ class RegistryServerTest {
         var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
         List<String> lines = in.lines().takeWhile(line -> !line.isEmpty()).toList();
         return Integer.parseInt(lines.get(0).split(" ", -1)[1]);
+    }
+
+    @Test
+    void otherArchivesCannotHideAManifestOrChangeItsType() throws Exception {
+        images.addImage(List.of("quay.io/pause:older"));
+        Digest pause = images.addImage(List.of("quay.io/pause:1"));
+        images.redeclare(images.archives().get(1), pause, Optional.empty());
+        for (Optional<String> type : List.of(Optional.of("a/index"), Optional.<String>empty())) {
+            images.addImage(List.of("quay.io/pause:newer"));
+            images.redeclare(images.archives().get(0), pause, type);
+        }
+
+        HttpResponse<byte[]> response = get("/v2/quay.io/pause/manifests/" + pause);
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("Content-Type")).contains(TestImages.MANIFEST);
     }
 
     @Test
