@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.content.Digest;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -13,8 +15,8 @@ import org.bowline.driver.kubernetes.model.Templates;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
- * Installs CoreDNS and the rules for host ports and kubelets, and does so again if CoreDNS is deleted or its Service no
- * longer selects it. Not thread-safe.
+ * Installs CoreDNS and the admission policies, and does so again if CoreDNS is deleted or its Service no longer selects
+ * it. Not thread-safe.
  */
 public final class Addons {
     /** Reads the name of the CoreDNS image from a Kubernetes bundle. */
@@ -54,8 +56,9 @@ public final class Addons {
                     NodePaths.DNS.toString(),
                     "reservedPorts",
                     ports);
-            kubectl.apply(
-                    Templates.render("addons.yaml", values) + "---\n" + Templates.render("helm-records.yaml", values));
+            kubectl.apply(Stream.of("addons.yaml", "helm-records.yaml", "api-service.yaml")
+                    .map(template -> Templates.render(template, values))
+                    .collect(Collectors.joining("---\n")));
             applied = desired;
         }
     }

@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -64,9 +66,9 @@ class KubeconfigsApiIT {
     /** One test, because the server needs a restart to get the authorizers, and loses the default roles afterwards. */
     @Test
     void aKubeconfigHasOnlyItsRoleAndOnlyUntilItEnds() throws IOException {
-
-        new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig())
-                .apply(Templates.render("helm-records.yaml", Map.of()));
+        Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
+        kubectl.apply(Templates.render("helm-records.yaml", Map.of()));
+        kubectl.apply(Templates.render("api-service.yaml", Map.of()));
         Files.writeString(
                 directory.resolve("removed-nodes.conf"),
                 Files.readString(SERVER.kubeconfig()).replace(":16443", ":1/access-was-revoked"));
@@ -77,6 +79,7 @@ class KubeconfigsApiIT {
 
         checkViewer();
         checkNamespaceAdmin();
+        checkApiService();
         checkRevocation();
     }
 
@@ -149,6 +152,26 @@ class KubeconfigsApiIT {
         assertThat(PodSecurity.level(api.namespaces().withName("default").require()))
                 .isEmpty();
         assertThatThrownBy(() -> issue(grant("view", "missing"))).isInstanceOf(RefusedException.class);
+    }
+
+    private void checkApiService() throws IOException {
+        String shop = SERVER.newNamespace();
+        KubernetesClient editor = connect(issue(grant("edit", "default", shop)), null);
+        Service changed = service("default", "kubernetes");
+        await().atMost(Duration.ofSeconds(30)).until(() -> api.resource(changed).get() != null);
+
+        awaitStatus(
+                200, () -> editor.resource(service("default", "own")).dryRun().create());
+        awaitStatus(
+                200, () -> editor.resource(service(shop, "kubernetes")).dryRun().create());
+        awaitStatus(403, () -> editor.resource(changed).update());
+        awaitStatus(403, () -> editor.resource(changed).delete());
+        awaitStatus(403, () -> editor.services().inNamespace("default").delete());
+        awaitStatus(403, () -> editor.resource(changed).create());
+
+        // An administrator can delete the Service, and the API server can recreate it.
+        assertThat(api.resource(changed).delete()).hasSize(1);
+        await().atMost(Duration.ofSeconds(30)).until(() -> api.resource(changed).get() != null);
     }
 
     private void checkRevocation() throws IOException {
@@ -238,6 +261,20 @@ class KubeconfigsApiIT {
                 .withName(name)
                 .withLabels(labels)
                 .endMetadata()
+                .build();
+    }
+
+    private static Service service(String namespace, String name) {
+        return new ServiceBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .withNewSpec()
+                .addNewPort()
+                .withPort(6443)
+                .endPort()
+                .endSpec()
                 .build();
     }
 
