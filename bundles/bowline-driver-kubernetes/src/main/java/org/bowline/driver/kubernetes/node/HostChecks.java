@@ -61,6 +61,8 @@ public final class HostChecks {
             "kubernetes-program-missing",
             "A required program is missing",
             "Install the packages iproute2, nftables, mount, util-linux, mawk, diffutils and findutils.");
+    private static final RefusalType ETCD_USER = type(
+            "kubernetes-etcd-user", "The user etcd cannot be created", "Create a system user named etcd on the host.");
     private static final RefusalType RESOURCES = type(
             "kubernetes-resources", "The host is too small", "Add memory or free disk space, or choose another host.");
     private static final RefusalType CLOCK = type(
@@ -125,6 +127,9 @@ public final class HostChecks {
                 platform.equals("linux/" + manifest.architecture()),
                 ARCHITECTURE,
                 "The bundle is for %s, but the host is %s".formatted(manifest.architecture(), platform));
+        if (planned.self().role() == NodeRole.CONTROL_PLANE && isRoot()) {
+            userProblem("etcd", "useradd", Path.of("/etc")).ifPresent(problem -> require(false, ETCD_USER, problem));
+        }
         String changes = "";
         if (!planned.replaces().equals(Optional.of(planned.content()))) {
             warnings.addAll(KubernetesMinor.warnings(manifest.version(), LocalDate.now(ZoneOffset.UTC)));
@@ -232,6 +237,22 @@ public final class HostChecks {
                     .ifPresent(problem -> require(
                             false, Refusal.PORT_TAKEN, "Port %d cannot be opened: %s".formatted(port, problem)));
         }
+    }
+
+    /** Returns why a user that does not exist cannot be created. */
+    static Optional<String> userProblem(String user, String useradd, Path etc) {
+        try {
+            HostPrograms.run("id", user);
+            return Optional.empty();
+        } catch (IOException e) {
+            LOG.debug("The user {} must be created", user, e);
+        }
+        if (HostPrograms.find(useradd).isEmpty()) {
+            return Optional.of("The user %s does not exist, and %s is not installed".formatted(user, useradd));
+        }
+        return Files.isWritable(etc)
+                ? Optional.empty()
+                : Optional.of("The user %s does not exist, and %s is not writable".formatted(user, etc));
     }
 
     private void checkResources(KubernetesManifest manifest) throws IOException {

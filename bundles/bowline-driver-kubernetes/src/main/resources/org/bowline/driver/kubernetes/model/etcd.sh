@@ -6,8 +6,12 @@
 data=$1 program=$2 root=${root}
 shift
 
+group=--user-group
+if getent group etcd >/dev/null 2>&1; then
+    group=--gid=etcd
+fi
 id etcd >/dev/null 2>&1 ||
-    useradd --system --user-group --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin etcd || {
+    useradd --system $group --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin etcd || {
     echo "The system user etcd cannot be created. Create it on this host" >&2
     exit 1
 }

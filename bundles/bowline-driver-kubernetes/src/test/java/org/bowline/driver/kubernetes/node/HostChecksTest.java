@@ -17,6 +17,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.TestNodes;
 import org.bowline.testkit.MemoryContentStore;
 import org.bowline.testkit.TestTar;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,18 @@ class HostChecksTest {
         return tar.file("oci-layout", new byte[1])
                 .file("index.json", new byte[1])
                 .end();
+    }
+
+    @Test
+    void onlyAMissingUserNeedsUseraddAndAWritableDirectory(@TempDir Path etc) {
+        Path unwritable = etc.resolve("missing");
+
+        assertThat(HostChecks.userProblem("root", "no-useradd", unwritable)).isEmpty();
+        assertThat(HostChecks.userProblem("no-user", "true", etc)).isEmpty();
+        assertThat(HostChecks.userProblem("no-user", "no-useradd", etc).orElseThrow())
+                .endsWith("is not installed");
+        assertThat(HostChecks.userProblem("no-user", "true", unwritable).orElseThrow())
+                .endsWith("is not writable");
     }
 
     @ParameterizedTest
