@@ -82,7 +82,7 @@ public final class KubeconfigController {
 
     private void sweep(String cluster) throws IOException {
         if (group.view().leads() && !store.read(cluster).items().isEmpty()) {
-            sweeper.sweep(cluster, node().node().keys().ring().replacedIds(), Instant.now());
+            sweeper.sweep(cluster, node().node().keys().ring().replacedIds(), Instant.now(), System.nanoTime());
         }
     }
 

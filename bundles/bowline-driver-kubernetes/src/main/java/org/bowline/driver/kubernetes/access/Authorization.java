@@ -2,6 +2,7 @@ package org.bowline.driver.kubernetes.access;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,9 +22,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorization {
     private static final String FILE = "authorization.yaml";
+    private static final int MAX_REVOKED = 1000; // a takeover misses only the latest revocations
 
-    /** The newest list that this node has seen. Older ones reappear while the log is replayed after a restart. */
-    private record Seen(String group, long revision, KubeconfigList list) {}
+    /**
+     * The newest list that this node has seen. Older ones reappear while the log is replayed after a restart.
+     *
+     * @param revoked the ids that have left the list, latest first. A takeover can list them again
+     */
+    private record Seen(String group, long revision, KubeconfigList list, List<String> revoked) {
+        Seen followedBy(Seen next) {
+            Stream<String> removed = list.items().stream()
+                    .filter(one ->
+                            next.list.covers(one.id()) && !next.list.items().contains(one))
+                    .map(IssuedKubeconfig::id);
+            List<String> ids = next.group.equals(group)
+                    ? Stream.concat(removed, revoked.stream())
+                            .limit(MAX_REVOKED)
+                            .toList()
+                    : revoked;
+            return new Seen(next.group, next.revision, next.list, ids);
+        }
+    }
 
     private final Group group;
     private final KubeconfigStore store;
@@ -44,8 +63,10 @@ public final class Authorization {
     }
 
     String render(NodeSpec spec, Instant now) throws IOException {
-        KubeconfigList list = newestList(spec.assignment().cluster());
+        Seen newest = newest(spec.assignment().cluster());
+        KubeconfigList list = newest.list();
         Stream<String> users = list.items().stream()
+                .filter(one -> !newest.revoked().contains(one.id()))
                 .filter(one -> !one.grant().hasExpired(now) && !one.grant().isSuspended(now))
                 .map(IssuedKubeconfig::user);
         Stream<String> groups = spec.nodes().stream().map(node -> ClusterKeys.HOST_GROUP + node.host());
@@ -73,18 +94,18 @@ public final class Authorization {
         }
     }
 
-    private KubeconfigList newestList(String cluster) throws IOException {
+    private Seen newest(String cluster) throws IOException {
         GroupView view = group.view();
-        Seen current = new Seen(view.id(), store.revision(), store.read(cluster));
+        Seen current = new Seen(view.id(), store.revision(), store.read(cluster), List.of());
         if (seen == null) {
             seen = file.readOrDelete(bytes -> Json.MAPPER.readValue(bytes, Seen.class))
                     .orElse(current);
         }
         boolean older = current.group().equals(seen.group()) && current.revision() < seen.revision();
         if (view.hasState() && !older) {
-            seen = current;
+            seen = seen.followedBy(current);
         }
-        return seen.list();
+        return seen;
     }
 
     private static String quoted(Stream<String> names) {

@@ -2,7 +2,11 @@ package org.bowline.driver.kubernetes.access;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * may no longer be a leader, so it reports their kubeconfigs through presence. Not thread-safe.
  */
 public final class KubeconfigSweeper {
+    /** The time that a leader has to correct its clock. API servers deny an expired kubeconfig at once. */
+    static final Duration EXPIRY_DELAY = Duration.ofMinutes(15);
+
     private static final String REPORT = "kubeconfigs-ended";
     private static final int MAX_REPORTED = 40; // ids that fit in a presence value; the rest follow
 
@@ -28,6 +35,7 @@ public final class KubeconfigSweeper {
     private final Presence presence;
     private final Audit audit;
     private final Predicate<String> accountEnded;
+    private final Map<String, Long> expiredSince = new HashMap<>(); // monotonic nanoseconds, by id
     private @Nullable String reported;
 
     /** @param accountEnded whether an account of this host or of the group may no longer have kubeconfigs */
@@ -57,10 +65,18 @@ public final class KubeconfigSweeper {
      * Removes the records on a leader. Blocks on the commits.
      *
      * @param replacedKeys the ids of the keys that were rotated out. A node that was off does not know the newest keys
+     * @param nanos the monotonic time
      */
-    public void sweep(String cluster, Set<String> replacedKeys, Instant now) throws IOException {
-        for (IssuedKubeconfig kubeconfig : store.read(cluster).items()) {
-            Optional<String> cause = whyEnded(kubeconfig, replacedKeys, now);
+    public void sweep(String cluster, Set<String> replacedKeys, Instant now, long nanos) throws IOException {
+        List<IssuedKubeconfig> items = store.read(cluster).items();
+        Set<String> expired = items.stream()
+                .filter(one -> one.grant().hasExpired(now))
+                .map(IssuedKubeconfig::id)
+                .collect(Collectors.toSet());
+        expiredSince.keySet().retainAll(expired);
+        expired.forEach(id -> expiredSince.putIfAbsent(id, nanos));
+        for (IssuedKubeconfig kubeconfig : items) {
+            Optional<String> cause = whyEnded(kubeconfig, replacedKeys, nanos);
             if (cause.isPresent()) {
                 store.remove(cluster, kubeconfig.id(), Actor.SYSTEM);
                 String detail = "The kubeconfig %s of %s has ended, because %s"
@@ -70,9 +86,9 @@ public final class KubeconfigSweeper {
         }
     }
 
-    private Optional<String> whyEnded(IssuedKubeconfig kubeconfig, Set<String> replacedKeys, Instant now) {
+    private Optional<String> whyEnded(IssuedKubeconfig kubeconfig, Set<String> replacedKeys, long nanos) {
         IssuedKubeconfig.Owner owner = kubeconfig.owner();
-        if (kubeconfig.grant().hasExpired(now)) {
+        if (nanos - expiredSince.getOrDefault(kubeconfig.id(), nanos) >= EXPIRY_DELAY.toNanos()) {
             return Optional.of("it has expired");
         }
         if (replacedKeys.contains(kubeconfig.issuer())) {

@@ -11,6 +11,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ class KubeconfigsTest {
     }
 
     private List<IssuedKubeconfig> sweep(Instant now, String... ended) throws IOException {
-        sweeper(site.cluster.group, ended).sweep(TestCluster.ID, Set.of(), now);
+        sweeper(site.cluster.group, ended).sweep(TestCluster.ID, Set.of(), now, 0);
         return site.list().items();
     }
 
@@ -107,7 +108,23 @@ class KubeconfigsTest {
         assertThat(file.render(spec, Instant.EPOCH)).contains("request.user in []");
         assertThat(file.render(spec, NOW)).contains("request.user in ['" + issued.user());
         assertThat(file.render(spec, issued.grant().expiresAt())).contains("request.user in []");
-        assertThat(sweep(issued.grant().expiresAt())).isEmpty();
+    }
+
+    @Test
+    void aRecordIsRemovedOnlyAfterItHasBeenExpiredWithoutInterruption() throws IOException {
+        IssuedKubeconfig issued = site.issue(grant("view"));
+        KubeconfigSweeper sweeper = sweeper(site.cluster.group);
+        Instant late = NOW.plus(Duration.ofDays(3000));
+        long delay = KubeconfigSweeper.EXPIRY_DELAY.toNanos();
+
+        sweeper.sweep(TestCluster.ID, Set.of(), late, 0);
+        sweeper.sweep(TestCluster.ID, Set.of(), NOW, 1);
+        sweeper.sweep(TestCluster.ID, Set.of(), late, delay);
+        sweeper.sweep(TestCluster.ID, Set.of(), late, 2 * delay - 1);
+        assertThat(site.list().items()).containsExactly(issued);
+
+        sweeper.sweep(TestCluster.ID, Set.of(), late, 2 * delay);
+        assertThat(site.list().items()).isEmpty();
     }
 
     @Test
@@ -115,7 +132,7 @@ class KubeconfigsTest {
         site.issue(grant("view"));
         assertThat(site.store.read("another").items()).isEmpty();
 
-        sweeper(site.cluster.group).sweep(TestCluster.ID, Set.of(TestKubeconfigs.CA), NOW);
+        sweeper(site.cluster.group).sweep(TestCluster.ID, Set.of(TestKubeconfigs.CA), NOW, 0);
 
         assertThat(site.list().items()).isEmpty();
     }
@@ -129,6 +146,26 @@ class KubeconfigsTest {
         assertThat(lagging.covers(forgotten.id())).isFalse();
         assertThat(successor.read(TestCluster.ID).covers(forgotten.id())).isTrue();
         assertThat(successor.read(TestCluster.ID).items()).isEmpty();
+    }
+
+    @Test
+    void aRevocationHoldsAfterATakeoverThatMissedIt(@TempDir Path data) throws IOException {
+        IssuedKubeconfig kept = site.issue(grant("view"));
+        IssuedKubeconfig revoked = site.issue(grant("admin"));
+        NodeSpec spec = site.cluster.spec(FIRST);
+        Authorization before = new Authorization(site.cluster.group, new NodePaths(data));
+        assertThat(before.render(spec, NOW)).contains("'" + revoked.user() + "']");
+        MemoryGroup successor = site.cluster.takeOver(SECOND);
+        site.revoke(revoked);
+        before.render(spec, NOW);
+        before.save();
+
+        KubeconfigStore store = new KubeconfigStore(successor);
+        IssuedKubeconfig later = store.add(TestCluster.ID, grant("view"), kept.owner(), kept.issuer(), Actor.SYSTEM);
+
+        assertThat(store.read(TestCluster.ID).items()).contains(revoked);
+        assertThat(new Authorization(successor, new NodePaths(data)).render(spec, NOW))
+                .contains("request.user in ['%s', '%s']".formatted(kept.user(), later.user()));
     }
 
     @Test
