@@ -63,7 +63,9 @@ public record KubeconfigBindings(KubernetesClient api) {
         List<String> warnings = new ArrayList<>(boundServiceAccounts(grant));
         for (String name : unlabelled) {
             new PodSecurity(api).enforce(name, PodSecurity.BASELINE);
-            warnings.add("The namespace " + name + " now enforces the Pod Security level baseline.");
+            warnings.add("The namespace " + name + " now enforces the Pod Security level baseline."
+                    + " Only its existing pods were checked, so an idle CronJob or a scaled-down workload"
+                    + " that needs privileges can no longer start.");
         }
         return warnings;
     }
