@@ -62,7 +62,7 @@ class DeltaTest {
         }
         down.deliver();
 
-        assertThat(listener.received()).containsOnlyKeys("facts", "key96");
+        assertThat(listener.received()).containsOnlyKeys("facts", "key144");
     }
 
     @Test
@@ -101,7 +101,7 @@ class DeltaTest {
 
         assertThatThrownBy(() -> up.deltas.complete(speaker.table.message(List.of(more), List.of()), host -> true))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("33 keys");
+                .hasMessageContaining("49 keys");
     }
 
     @Test
