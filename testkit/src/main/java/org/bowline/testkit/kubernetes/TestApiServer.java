@@ -40,7 +40,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class TestApiServer implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern KEPT_KEYS = Pattern.compile(
-            "/registry/((apiregistration.k8s.io|flowschemas|prioritylevelconfigurations|priorityclasses|ranges|servicecidrs|masterleases|ipaddresses)/.*"
+            "/registry/((apiregistration.k8s.io|flowschemas|prioritylevelconfigurations|priorityclasses|ranges|servicecidrs|masterleases)/.*"
+                    + "|ipaddresses/10.96.0.1"
                     + "|namespaces/(default|kube-.*)|.*/default/kubernetes|(leases|configmaps)/kube-system/(apiserver-|extension-|kube-).*)");
 
     private final List<String> controllers;

@@ -20,6 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.KubernetesConnection;
 import org.junit.jupiter.api.Test;
@@ -32,7 +35,7 @@ class CacheFloodApiIT {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer();
 
-    private static final String THREE_MIB = "{".repeat(25_000); // by the cache's estimate
+    private static final String LARGE = "x".repeat(1_400_000); // five fit into the 8 MiB for finished pods
 
     private final KubernetesClient api = SERVER.client();
 
@@ -84,17 +87,16 @@ class CacheFloodApiIT {
 
     @Test
     void eventsAndJobsDoNotFillTheCache() {
-        for (int i = 0; i < 20; i++) {
-            String warning = "type: Warning\ninvolvedObject: {namespace: default}\nmessage: '" + THREE_MIB + "'";
-            api.resource(object(Event.class, "event-" + i, warning)).create();
-            Job job = object(
-                    Job.class,
-                    "job-" + i,
-                    "spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}");
-            for (int part = 0; part < 25; part++) {
-                job.getMetadata().getAnnotations().put("part-" + part, THREE_MIB.substring(0, 1000));
-            }
-            api.resource(job).create();
+        Map<String, String> tooMany =
+                IntStream.range(0, 51_000).boxed().collect(Collectors.toMap(i -> "a%05d".formatted(i), i -> ""));
+        for (HasMetadata object : List.of(
+                object(Event.class, "event", "type: Warning\ninvolvedObject: {namespace: default}"),
+                object(
+                        Job.class,
+                        "job",
+                        "spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}]}}}"))) {
+            object.getMetadata().setLabels(new TreeMap<>(tooMany));
+            api.resource(object).create();
         }
 
         assertThat(SERVER.state().isStale()).isFalse();
@@ -108,8 +110,9 @@ class CacheFloodApiIT {
         create(pod("with-claim", "web", "{name: data, persistentVolumeClaim: {claimName: data}}"), "Succeeded");
         Job owner = object(Job.class, "job", "");
         owner.getMetadata().setUid("uid");
-        for (int i = 0; i < 20; i++) {
-            Pod pod = pod("job-" + i, THREE_MIB, "");
+        for (int i = 0; i < 7; i++) {
+            Pod pod = pod("job-" + i, "job", "");
+            pod.getSpec().getContainers().get(0).setImage(LARGE);
             pod.addOwnerReference(owner);
             create(pod, i % 2 == 0 ? "Succeeded" : "Failed");
         }
@@ -120,7 +123,8 @@ class CacheFloodApiIT {
 
         assertThat(state.pods().all())
                 .extracting("metadata.name")
-                .containsExactlyInAnyOrder("running", "never-replaced", "with-claim", "job-18", "job-19", "last");
+                .containsExactlyInAnyOrder(
+                        "running", "never-replaced", "with-claim", "job-2", "job-3", "job-4", "job-5", "job-6", "last");
     }
 
     private void create(Pod pod, String phase) {

@@ -157,9 +157,9 @@ class KubernetesConnectionApiIT {
     void hasNoStateWhileTheObjectsExceedTheBudgetAndLoadsAgainAfterwards() throws IOException {
         try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
             await().atMost(TIMEOUT).until(connection::state, Optional::isPresent);
-            for (int i = 0; i < 2; i++) {
+            for (int i = 0; i < 36; i++) {
                 Pod pod = pod("default", "web-" + i);
-                pod.getSpec().getContainers().get(0).setImage("{".repeat(250_000)); // estimated at 31 MiB
+                pod.getSpec().getContainers().get(0).setImage("x".repeat(1_400_000));
                 api.resource(pod).create();
             }
             await().atMost(TIMEOUT).until(() -> connection.state().isEmpty());
@@ -170,7 +170,7 @@ class KubernetesConnectionApiIT {
             ClusterState reloaded = await().atMost(TIMEOUT)
                     .until(connection::state, Optional::isPresent)
                     .orElseThrow();
-            assertThat(reloaded.pods().all()).extracting("metadata.name").containsExactly("web-1");
+            assertThat(reloaded.pods().all().size()).isEqualTo(35);
         }
     }
 

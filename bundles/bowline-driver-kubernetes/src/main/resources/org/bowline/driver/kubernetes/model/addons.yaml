@@ -163,12 +163,46 @@ spec:
         object.metadata.?annotations[?'bowline.io/maintenance'] ==
           (variables.created ? optional.none() : oldObject.metadata.?annotations[?'bowline.io/maintenance'])
       message: A kubelet cannot begin or end the maintenance of its node.
+    # The agents cache all nodes and pods, so one host must not be able to make them arbitrarily large or many.
+    - expression: >-
+        size(object.metadata.?labels.orValue({})) + size(object.metadata.?annotations.orValue({}))
+          + size(object.?spec.?taints.orValue([])) <= 1000
+      message: A kubelet cannot give its node more than 1000 labels, annotations and taints.
+    - expression: "!quantity(object.?status.?allocatable.?pods.orValue('0')).isGreaterThan(quantity('256'))"
+      message: A kubelet cannot run more than 256 pods. Lower --max-pods.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata: {name: kubelets.bowline.io}
 spec:
   policyName: kubelets.bowline.io
+  validationActions: [Deny]
+---
+# Keeps a page of pods or claims small enough for the agents. The managed fields grow with the spec and the annotations.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: {name: kubelet-reports.bowline.io}
+spec:
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods/status, persistentvolumeclaims/status]}
+  matchConditions:
+    - {name: host, expression: "request.userInfo.groups.exists(group, group.startsWith('bowline:host:'))"}
+  validations:
+    - expression: >-
+        object.metadata.?annotations == oldObject.metadata.?annotations
+          && object.metadata.?finalizers == oldObject.metadata.?finalizers
+      message: A kubelet cannot change the annotations or finalizers of a pod or a claim.
+    - expression: >-
+        size(bytes('%s'.format([object])))
+          <= 131072 + 4 * size(bytes('%s%s'.format([object.spec, object.metadata.?annotations.orValue({})])))
+      message: A kubelet cannot report a status of this size.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: {name: kubelet-reports.bowline.io}
+spec:
+  policyName: kubelet-reports.bowline.io
   validationActions: [Deny]
 ---
 # With the right labels, the mirror pod of a static pod would receive the traffic of any Service.

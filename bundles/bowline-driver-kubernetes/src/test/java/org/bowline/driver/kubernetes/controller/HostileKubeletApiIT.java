@@ -6,6 +6,7 @@ import static org.bowline.driver.kubernetes.model.TestNodes.FIRST;
 import static org.bowline.driver.kubernetes.model.TestNodes.WORKER;
 
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bowline.base.process.SystemProgram;
 import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodeSpec;
@@ -32,6 +35,9 @@ class HostileKubeletApiIT {
     private final TestCluster cluster;
     private final Node node = TestObjects.node(WORKER, "True");
 
+    @TempDir
+    Path directory;
+
     HostileKubeletApiIT() throws IOException {
         cluster = new TestCluster();
     }
@@ -45,11 +51,8 @@ class HostileKubeletApiIT {
     }
 
     @Test
-    void aKubeletCannotPoseAsAnotherHostOrHoldOnToItsNode(@TempDir Path directory) throws IOException {
-        Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
-        new Addons(kubectl, bundle -> "coredns:1", () -> Set.of(22)).reconcile(cluster.spec(FIRST), ClusterState.of());
-        await().untilAsserted(() ->
-                assertThat(asKubelet("run mirror --image=app --dry-run=server")).contains("cannot create pods"));
+    void aKubeletCannotPoseAsAnotherHostOrHoldOnToItsNode() throws IOException {
+        installPolicies();
 
         Path file = Files.writeString(
                 directory.resolve("node.json"), api.getKubernetesSerialization().asJson(node));
@@ -73,9 +76,64 @@ class HostileKubeletApiIT {
         }
     }
 
-    private static String patchStatus(String metadata) throws IOException {
-        String patch = ("{'metadata':{" + metadata + "}}").replace('\'', '"');
-        return asKubelet("patch node " + WORKER.name() + " --subresource=status --type=merge -p " + patch);
+    private void installPolicies() throws IOException {
+        Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
+        new Addons(kubectl, bundle -> "coredns:1", () -> Set.of(22)).reconcile(cluster.spec(FIRST), ClusterState.of());
+        await().untilAsserted(() ->
+                assertThat(asKubelet("run mirror --image=app --dry-run=server")).contains("cannot create pods"));
+    }
+
+    private String patchStatus(String metadata) throws IOException {
+        return patchStatus("node/" + WORKER.name(), "{'metadata':{" + metadata + "}}");
+    }
+
+    private String patchStatus(String object, String patch) throws IOException {
+        Path file = Files.writeString(directory.resolve("patch.json"), patch.replace('\'', '"'));
+        return asKubelet("patch " + object + " --subresource=status --type=merge --patch-file=" + file);
+    }
+
+    @Test
+    void aKubeletCannotFillTheAgentsCache() throws IOException {
+        installPolicies();
+        api.resource(node).create();
+        api.resource(new PodBuilder()
+                        .withNewMetadata()
+                        .withNamespace("default")
+                        .withName("web")
+                        .addToAnnotations("large", "x".repeat(200_000))
+                        .endMetadata()
+                        .withNewSpec()
+                        .withNodeName(WORKER.name())
+                        .addNewContainer()
+                        .withName("main")
+                        .withImage("web")
+                        .endContainer()
+                        .endSpec()
+                        .build())
+                .create();
+        String self = "node/" + WORKER.name();
+
+        assertThat(patchStatus("'labels':{" + repeat(1001, "'a%d':''") + "}")).contains("A kubelet");
+        assertThat(patchStatus(self, "{'status':{'allocatable':{'pods':'1k'}}}"))
+                .contains("A kubelet");
+        assertThat(patchStatus("pod/web", "{'metadata':{'annotations':{'a':''}}}"))
+                .contains("A kubelet");
+        assertThat(patchStatus("pod/web", "{'metadata':{'finalizers':['a/keep']}}"))
+                .contains("A kubelet");
+        assertThat(patchStatus("pod/web", "{'status':{'message':'" + "x".repeat(800_000) + "'}}"))
+                .contains("A kubelet");
+        assertThat(patchStatus("pod/web", "{'status':{'conditions':[{'type':'Ready','status':'True'}]}}"))
+                .contains("patched");
+        String volumes = repeat(110_000, "'%d'");
+        assertThat(patchStatus(self, "{'status':{'allocatable':{'pods':'110'},'volumesInUse':[" + volumes + "]}}"))
+                .contains("patched");
+
+        SERVER.awaitState(state -> state.nodes().all().stream()
+                .anyMatch(cached -> !cached.getStatus().getVolumesInUse().isEmpty()));
+    }
+
+    private static String repeat(int times, String template) {
+        return IntStream.range(0, times).mapToObj(template::formatted).collect(Collectors.joining(","));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.bowline.kubernetes.client.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Collections;
@@ -13,7 +14,7 @@ final class CacheBudget {
     private static final int LIMIT_MIB = 48;
 
     // Estimated bytes of heap, in addition to the text.
-    private static final int PER_QUOTE = 24; // half of a string's headers
+    private static final int PER_VALUE = 48; // a string's headers
     private static final int PER_OBJECT = 128; // a model object with its empty collections
 
     private final KubernetesSerialization serialization;
@@ -29,10 +30,18 @@ final class CacheBudget {
 
     /** Estimates the bytes of heap that an object uses. */
     long sizeOf(HasMetadata object) {
-        String json = serialization.asJson(object);
-        long quotes = json.chars().filter(character -> character == '"').count();
-        long objects = json.chars().filter(character -> character == '{').count();
-        return json.length() + quotes * PER_QUOTE + objects * PER_OBJECT;
+        return sizeOf(serialization.convertValue(object, JsonNode.class));
+    }
+
+    private static long sizeOf(JsonNode node) {
+        long bytes = node.isObject() ? PER_OBJECT : PER_VALUE + node.asText().length();
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            bytes += PER_VALUE + field.getKey().length();
+        }
+        for (JsonNode child : node) {
+            bytes += sizeOf(child);
+        }
+        return bytes;
     }
 
     /** Returns whether the bytes fit. After the first refusal, the cache is incomplete, so nothing fits any more. */

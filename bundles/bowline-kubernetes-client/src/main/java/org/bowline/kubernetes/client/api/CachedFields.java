@@ -13,6 +13,9 @@ final class CachedFields {
             "kubectl.kubernetes.io/last-applied-configuration"; // can contain secrets
     private static final Set<String> BULKY_IN_SPEC = Set.of("template", "affinity", "tolerations", "hostAliases");
     private static final Set<String> KEPT_IN_CONTAINER = Set.of("name", "image", "ports");
+    private static final Set<String> KEPT_IN_CONTAINER_STATUS =
+            Set.of("name", "state", "lastState", "ready", "restartCount", "image", "imageID", "containerID", "started");
+    private static final Set<String> CONTAINER_LISTS = Set.of("containers", "initContainers", "ephemeralContainers");
     private static final Set<String> KEPT_IN_VOLUME = Set.of("name", "persistentVolumeClaim", "ephemeral");
 
     private CachedFields() {}
@@ -20,15 +23,26 @@ final class CachedFields {
     /** Returns whether the parser skips the field at which it is, in an object of any kind. */
     static boolean isSkipped(JsonStreamContext field) {
         String name = field.getCurrentName();
-        JsonStreamContext owner =
-                field.getParent().inArray() ? field.getParent().getParent() : field.getParent();
-        return switch (String.valueOf(owner.getCurrentName())) {
+        return switch (ownerOf(field)) {
             case "metadata" -> name.equals("managedFields");
             case "spec" -> BULKY_IN_SPEC.contains(name);
             case "containers", "initContainers", "ephemeralContainers" -> !KEPT_IN_CONTAINER.contains(name);
+            case "status" -> name.equals("images");
+            case "containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses" ->
+                !KEPT_IN_CONTAINER_STATUS.contains(name);
             case "volumes" -> !KEPT_IN_VOLUME.contains(name);
             default -> false;
         };
+    }
+
+    static boolean isContainerName(JsonStreamContext field) {
+        return "name".equals(field.getCurrentName()) && CONTAINER_LISTS.contains(ownerOf(field));
+    }
+
+    /** Returns the name of the object that has the field, or that of the object's list. */
+    private static String ownerOf(JsonStreamContext field) {
+        JsonStreamContext parent = field.getParent();
+        return String.valueOf((parent.inArray() ? parent.getParent() : parent).getCurrentName());
     }
 
     /** Removes the parts that depend on a value or on the object's kind, after parsing. */

@@ -29,7 +29,7 @@ import java.util.Objects;
  * <p>The objects are incomplete, so patch them instead of writing them back. They lack their managed fields, kubectl's
  * last applied configuration, and annotations of more than 1024 characters. Workloads lack their pod template. A pod's
  * spec has only its node, whether it uses the host's network, its claims, and the names, images and ports of its
- * containers.
+ * containers. In a status, texts end after 1024 characters, and implausibly long lists are cut short.
  *
  * <p>Immutable and thread-safe. No method blocks.
  */
