@@ -17,7 +17,7 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.driver.kubernetes.node.EtcdSnapshots;
 import org.bowline.driver.kubernetes.pki.KeyRing;
-import org.bowline.driver.kubernetes.pki.KeyRingFile;
+import org.bowline.driver.kubernetes.pki.KeyRotation;
 import org.bowline.driver.kubernetes.recovery.RecoveryRequests;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -104,7 +104,8 @@ public final class KubernetesBackupPart implements BackupPart {
     /**
      * After a site restore, gives the node its keys, and recovers etcd from the backup. Can be repeated after a crash.
      */
-    static void completeRestore(Host host, Group group, NodeSpec spec, NodePaths paths) throws IOException {
+    static void completeRestore(Host host, Group group, NodeSpec spec, NodePaths paths, KeyRotation keys)
+            throws IOException {
         Path directory = host.data().resolve(DIRECTORY);
         if (!Files.exists(directory.resolve(KEYS))) {
             return;
@@ -114,7 +115,7 @@ public final class KubernetesBackupPart implements BackupPart {
         }
         // With a new cluster secret, the backup's keys are never accepted. They may have been replaced since.
         KeyRing saved = Json.MAPPER.readValue(Files.readAllBytes(directory.resolve(KEYS)), KeyRing.class);
-        new KeyRingFile(paths).offer(saved.finalFor(spec.secretHash()));
+        keys.restore(saved.finalFor(spec.secretHash()));
         if (Files.exists(directory.resolve(POD_ADDRESS))) {
             Files.createDirectories(paths.lastPodAddress().getParent());
             AtomicFiles.replace(paths.lastPodAddress(), Files.readAllBytes(directory.resolve(POD_ADDRESS)));

@@ -202,7 +202,7 @@ public final class KubernetesDriver implements RoleDriver {
         boolean broken = false;
         long epoch = 0;
         try {
-            KubernetesBackupPart.completeRestore(host, group, spec, paths());
+            KubernetesBackupPart.completeRestore(host, group, spec, paths(), local.keys());
             RecoveryState recovery = recoveries.state(assignment.cluster());
             epoch = recovery.epoch();
             problem = local.reconcile(spec, recovery, registry.view().address(), active.checks());

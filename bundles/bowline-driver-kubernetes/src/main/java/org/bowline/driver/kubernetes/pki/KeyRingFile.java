@@ -1,6 +1,7 @@
 package org.bowline.driver.kubernetes.pki;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
@@ -8,17 +9,21 @@ import org.bowline.driver.kubernetes.model.KeyState;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 
-/** The {@link KeyRing} on a control-plane node's disk. Any thread may read it; only the reconcile thread writes. */
+/** The {@link KeyRing} on a control-plane node's disk. Use one instance for each node. Thread-safe. */
 public final class KeyRingFile {
     private final StateFile file;
+    private Optional<KeyRing> cached = Optional.empty();
 
     public KeyRingFile(NodePaths paths) {
         file = new StateFile(paths.keys());
     }
 
     /** Returns the ring, or empty on a worker and on a control-plane node that has not received it yet. */
-    public Optional<KeyRing> read() throws IOException {
-        return file.read(bytes -> Json.MAPPER.readValue(bytes, KeyRing.class));
+    public synchronized Optional<KeyRing> read() throws IOException {
+        if (cached.isEmpty() || !Files.exists(file.path())) {
+            cached = file.read(bytes -> Json.MAPPER.readValue(bytes, KeyRing.class));
+        }
+        return cached;
     }
 
     /** @throws NotReadyException if there is no ring */
@@ -27,8 +32,9 @@ public final class KeyRingFile {
     }
 
     /** Stores a ring, unless the stored one is at least as new. No encryption key is ever dropped. */
-    public void offer(KeyRing ring) throws IOException {
+    public synchronized void offer(KeyRing ring) throws IOException {
         Optional<KeyRing> stored = read();
+        cached = Optional.empty();
         if (stored.isEmpty()) {
             file.write(Json.bytes(ring));
         } else if (KeyState.ORDER.compare(ring.state(), stored.get().state()) > 0) {

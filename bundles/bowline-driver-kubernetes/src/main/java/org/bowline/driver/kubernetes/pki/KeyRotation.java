@@ -195,12 +195,14 @@ public final class KeyRotation {
         }
     }
 
-    /** Without a coordinator, the progress stays as it was. A control-plane node reports it instead. */
-    private void review(RotationRules rules) {
+    private void review(RotationRules rules) throws IOException {
         NodeSpec spec = rules.spec();
         Optional<Peer> coordinator = rules.coordinator();
         if (coordinator.isEmpty()) {
             cleanupDue = false;
+            if (storedState().filter(own -> !own.isFinalFor(spec.secretHash())).isPresent()) {
+                progress = Optional.of("Waiting for a control-plane node that stays in the cluster to get the keys");
+            }
             return;
         }
         KeyState ring = rules.ringOf(coordinator.get());
@@ -233,6 +235,11 @@ public final class KeyRotation {
     /** Returns the cluster's keys; see {@link KeyRingFile#require}. Thread-safe. */
     public KeyRing ring() throws IOException {
         return file.require();
+    }
+
+    /** Stores the ring of a site backup; see {@link KeyRingFile#offer}. */
+    public void restore(KeyRing ring) throws IOException {
+        file.offer(ring);
     }
 
     /** Returns whether keys have been replaced, and no API server accepts the earlier ones. Thread-safe. */

@@ -310,6 +310,16 @@ class KeyRotationTest {
     }
 
     @Test
+    void itDoesNotCountAsFinishedWhileOnlyLeavingNodesHaveTheKeys() throws IOException {
+        List.of(FIRST, SECOND, THIRD).forEach(node -> cluster.leaving.add(node.host()));
+        changeSecret("new");
+
+        rounds(3);
+
+        assertThat(agents.get(FIRST).rotation.progress()).isPresent();
+    }
+
+    @Test
     void aWorkerCannotCoordinate() throws IOException {
         KeyState forged = original.finalFor("forged").state();
         cluster.reports(WORKER)
