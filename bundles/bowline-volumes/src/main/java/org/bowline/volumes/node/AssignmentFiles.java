@@ -69,7 +69,7 @@ final class AssignmentFiles {
 
     private static boolean isObsolete(CopyAssignment old, SnapshotCatalog.State catalog, HostId self) {
         return catalog.history().contains(old)
-                || OfferRules.findListed(old.snapshot(), catalog.index())
+                || OfferRules.findListed(OfferRules.asOffered(old.snapshot()), catalog.index())
                         .filter(listed -> listed.holders().containsKey(self))
                         .isPresent();
     }

@@ -41,14 +41,22 @@ public final class OfferRules {
                 && Sha256.hex(rootChunk).equals(offered.root().hex());
     }
 
-    /**
-     * A restore sends the key to the host, so an offer must not name the key of another claim. This also excludes the
-     * first snapshot of a volume that was restored into a new claim.
-     */
-    static boolean hasOwnKey(Snapshot offered) {
+    /** A restore sends the key to the host, so an offer must not name the key of another claim. */
+    private static boolean hasOwnKey(Snapshot offered) {
         KeyId key = offered.key();
         return key.master().length() == MasterKey.ID_LENGTH
                 && key.claim().equals(offered.source().claim());
+    }
+
+    /**
+     * Returns a snapshot in the form in which its holder offers it. The first snapshot of a volume that was restored
+     * into a new claim has the key and the data of the original claim, and so is offered for that one.
+     */
+    static Snapshot asOffered(Snapshot held) {
+        Source source = new Source(
+                held.key().claim(), held.source().volume(), held.source().host());
+        return new Snapshot(
+                held.number(), held.name(), held.trigger(), source, held.contents(), held.holders(), held.copied());
     }
 
     public static boolean hasReachedLimit(HostId host, SnapshotIndex index) {

@@ -95,9 +95,7 @@ public final class SnapshotOffers implements ProtocolHandler {
             return backoff.remaining();
         }
         try {
-            List<CopyAssignment> unknown = local.unknownAssignments().stream()
-                    .filter(assignment -> OfferRules.hasOwnKey(assignment.snapshot()))
-                    .toList();
+            List<CopyAssignment> unknown = local.unknownAssignments();
             if (unknown.isEmpty()) {
                 backoff.reset();
                 return ReconcileLoop.IDLE;
@@ -116,7 +114,9 @@ public final class SnapshotOffers implements ProtocolHandler {
                 return;
             }
             Optional<byte[]> rootChunk = local.open().read(assignment.snapshot().root());
-            if (rootChunk.isPresent() && !offer(leader, assignment, rootChunk.get())) {
+            CopyAssignment offered = new CopyAssignment(
+                    assignment.group(), assignment.serial(), OfferRules.asOffered(assignment.snapshot()));
+            if (rootChunk.isPresent() && !offer(leader, offered, rootChunk.get())) {
                 invalid++;
             }
         }

@@ -53,12 +53,16 @@ class SnapshotOffersTest {
 
     /** Lists a snapshot of an empty volume, and waits until the holders have it. */
     private static Snapshot take(String name, Agent... holders) throws IOException {
+        return take(name, "shop/data", holders);
+    }
+
+    private static Snapshot take(String name, String claim, Agent... holders) throws IOException {
         Agent host = holders[0];
         List<HostId> ids = Stream.of(holders).map(holder -> holder.id).toList();
         Snapshot snapshot = host.store.use(store -> {
             Snapshot.Contents contents = new Snapshot.Contents(
                     new TreeWriter(store, TestTree.CODEC).finish(), TestTree.KEY.id(), Instant.now(), 0, 0);
-            Source volume = new Source("shop/data", "pvc-1", host.id);
+            Source volume = new Source(claim, "pvc-1", host.id);
             host.catalog.edit(edit -> edit.add(name, Trigger.MANUAL, volume, contents, ids));
             return host.catalog.index().all().get(0);
         });
@@ -131,6 +135,19 @@ class SnapshotOffersTest {
         c.group.onTakeover(b.takeOver(), a.id);
         take("other", b);
 
+        assertThat(keeps(c, snapshot)).isFalse();
+    }
+
+    @Test
+    void aSnapshotThatWasRestoredIntoANewClaimIsListedForTheOriginalOne() throws IOException {
+        Takeover takeover = b.takeOver();
+        Snapshot snapshot = take("new", "shop/copy", c);
+
+        c.group.onTakeover(takeover, a.id);
+
+        awaitListed("recovered-new", c);
+        assertThat(b.catalog.index().claims()).containsExactly("shop/data");
+        deleteAll(b);
         assertThat(keeps(c, snapshot)).isFalse();
     }
 
