@@ -6,6 +6,7 @@ import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,8 +14,11 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
+import org.bowline.api.group.SetAsideChanges;
+import org.bowline.cluster.host.ForgottenTheftCheck;
 import org.bowline.cluster.plan.KeyPlans;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +89,19 @@ class StolenHostTest extends RotationScenario {
 
         assertThat(a.group.view().member(e.id())).isEmpty();
         awaitNewSecret(Set.of(first), a, b, c, d);
+    }
+
+    @Test
+    void aTheftThatATakeoverHasSetAsideIsAProblemUntilTheHostIsRemovedAgain() throws IOException {
+        var theft = new SetAsideChanges.Item(
+                SetAsideChanges.Type.PUT, StolenHost.SLICE, d.id().value(), null, 9, null, null, null);
+        a.group.setAside(List.of(new SetAsideChanges("old", "old", 1, "new", Instant.EPOCH, List.of(theft))));
+        ForgottenTheftCheck check = new ForgottenTheftCheck(a.group);
+        assertThat(check.problem().orElseThrow().fix()).contains("cluster:remove d --stolen");
+
+        a.change(new ClusterChange.Remove(d.id(), true));
+
+        assertThat(check.problem()).isEmpty();
     }
 
     @Test

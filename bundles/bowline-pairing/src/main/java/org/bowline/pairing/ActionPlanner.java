@@ -85,6 +85,10 @@ record ActionPlanner(PairingServices services, LinkEligibility eligibility, List
             }
         }
         eligibility.cannotTakeOver().ifPresent(plan::refuse);
+        if (eligibility.usage().cluster().isPresent()) {
+            plan.warning("If a host in this list was removed as stolen while " + self
+                    + " was off, remove it as stolen again afterwards");
+        }
         if (eligibility
                 .usage()
                 .cluster()
