@@ -232,6 +232,7 @@ final class RestorePlanner {
                 options.keepKeys()
                         ? "The cluster keeps the keys in the backup. If they were rotated since, for example after a theft, they become valid again."
                         : "A Kubernetes cluster gets new keys, because those in the backup may have been stolen since. You need new kubeconfigs, and clients must trust the site's new CA.",
+                "Passwords, API tokens and join tokens return as they were at the backup. Change or revoke again any that you have changed or revoked since.",
                 "If %s itself was stolen, the thief has this host's key. In that case, add other control-plane nodes, and then remove this host as stolen."
                         .formatted(backup.name()),
                 "Afterwards, link new hosts and add them to the cluster."

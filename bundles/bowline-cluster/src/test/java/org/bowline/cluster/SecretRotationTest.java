@@ -79,6 +79,13 @@ class SecretRotationTest extends RotationScenario {
     void aRotationIsRefusedDuringARestartAndByADriverThatCannotRotate() throws IOException {
         d.driver.slow = true;
         a.change(new ClusterChange.Restart(d.id()));
+        assertThat(a.clusters().plan(ROTATE).refused())
+                .as("during the restart of a worker")
+                .isEmpty();
+        d.driver.slow = false;
+        awaitCompletion(a);
+        c.driver.slow = true;
+        a.change(new ClusterChange.Restart(c.id()));
         refused(KeyPlans.BUSY, () -> a.change(ROTATE));
 
         a.driver.canRotate = false;

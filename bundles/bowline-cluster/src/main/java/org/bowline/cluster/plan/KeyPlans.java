@@ -12,6 +12,7 @@ import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
@@ -73,6 +74,8 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
             }
         }
         return plan.stays("Every node keeps its data and its role")
+                .warning(
+                        "Each host keeps its own key. Someone with a copy of its disk or of its backup can still pose as that host until you remove it as stolen")
                 .warning("A rotation cannot be cancelled")
                 .build();
     }
@@ -86,6 +89,9 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
             return Optional.of("The upgrade to " + cluster.provider().title() + " has not finished");
         }
         for (Node node : cluster.nodes()) {
+            if (node.role() == NodeRole.WORKER) {
+                continue; // a worker only delays the rotation, and must not be able to prevent it
+            }
             if (node.stage() != Stage.JOINED) {
                 return Optional.of(snapshot.name(node.host())
                         + (node.stage() == Stage.LEAVING ? " is still leaving" : " is still joining"));
@@ -141,7 +147,10 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
                     Refusal.USE_THE_LEADER, "A host cannot remove itself as stolen. Use another control-plane node"));
         }
         if (view.member(stolen.host()).isEmpty()) {
-            return Optional.of(new Reason(Refusal.HOST_UNKNOWN, stolen.name() + " is not linked"));
+            return Optional.of(new Reason(
+                    Refusal.HOST_UNKNOWN,
+                    stolen.name()
+                            + " is not linked. If it once was, run cluster:rotate-keys and revoke the join tokens"));
         }
         // Raft removes a voter only with a quorum of the old voters, and an unlinked host cannot vote.
         long others = view.voters().stream()

@@ -37,7 +37,13 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
             return NONE;
         }
         Optional<ClusterStorage> storage = drivers.storage(cluster);
-        return storage.isPresent() ? storage.get().planDeletion() : unknown();
+        Plan.Builder plan =
+                Plan.titled("").include(storage.isPresent() ? storage.get().planDeletion() : unknown());
+        if (cluster.rotation().unfinished()) {
+            plan.warning(
+                    "The keys are being rotated, so only this host will have the key of the volumes' last snapshots. Take a site backup first, or wait for the rotation");
+        }
+        return plan.build();
     }
 
     /** An unreachable host that is merely removed keeps its data, because it may be added again. */
