@@ -31,13 +31,24 @@ export function Cluster() {
       {cluster && <UpgradeStopped cluster={cluster} />}
       {cluster && <Leaders cluster={cluster} />}
       {cluster && <Nodes cluster={cluster} />}
-      {cluster && cluster.afterTheft.length > 0 && <AfterTheft steps={cluster.afterTheft} />}
+      {cluster && cluster.afterTheft.length > 0 && <AfterTheft cluster={cluster} />}
       {clusters && cluster && <Settings clusters={clusters} cluster={cluster} />}
     </>
   );
 }
 
-function AfterTheft({ steps }: { steps: string[] }) {
+const THEFT_DISMISSED = 'bowline.theft-dismissed';
+
+/** The steps name the stolen hosts, so the card returns after another theft. */
+function AfterTheft({ cluster }: { cluster: Running }) {
+  const steps = cluster.afterTheft;
+  const thefts = [cluster.id, ...steps].join('\n');
+  const [dismissed, setDismissed] = useState(localStorage.getItem(THEFT_DISMISSED));
+  const dismiss = () => {
+    localStorage.setItem(THEFT_DISMISSED, thefts);
+    setDismissed(thefts);
+  };
+  if (dismissed === thefts) return null;
   return (
     <section class="card" aria-labelledby="theft-title">
       <h2 id="theft-title">After the theft</h2>
@@ -47,6 +58,7 @@ function AfterTheft({ steps }: { steps: string[] }) {
           <li key={step}>{step}.</li>
         ))}
       </ul>
+      <Button onClick={dismiss}>Hide in this browser</Button>
     </section>
   );
 }
