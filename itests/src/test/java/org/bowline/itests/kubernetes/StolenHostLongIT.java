@@ -1,5 +1,7 @@
 package org.bowline.itests.kubernetes;
 
+import java.nio.file.Path;
+import org.bowline.base.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,6 +28,7 @@ class StolenHostLongIT extends ApplicationScenario {
     private StolenHostKey hostKey;
     private String clusterSecret;
     private String olderSnapshot;
+private String olderMasterKey;
     private String etcdSnapshot;
 
     @BeforeAll
@@ -35,9 +38,15 @@ class StolenHostLongIT extends ApplicationScenario {
         site.createCluster(site.planCluster(bundle, controlPlane(), List.of(), Map.of("virtual-ip", site.virtualIp())));
         site.upload(Inputs.application("guestbook-1.0.0.tar"));
         kubectl("cordon edge-1"); // this host takes the requests and the backups, so it must not get the database
-        site.complete("/applications", Map.of("source", "guestbook"));
+        site.complete("/applications?accept=unsigned", Map.of("source", "guestbook"));
         kubectl("uncordon edge-1");
         stolen = site.volumeHost(CLAIM);
+    }
+
+    /** Returns the id of the master key with which a snapshot on the host is encrypted. */
+    private String masterKeyOf(String snapshot, Agent holder) throws IOException {
+        String assignment = site.on(holder, "grep -rhF %s %s/data/snapshots/assignments".formatted(snapshot, holder.base()));
+        return Json.MAPPER.readTree(assignment).findValue("master").asText();
     }
 
     private String secretOf(Agent node) throws IOException {
@@ -72,6 +81,7 @@ class StolenHostLongIT extends ApplicationScenario {
         credentials = StolenCredentials.copy(site, stolen);
         hostKey = StolenHostKey.copy(stolen);
         clusterSecret = secretOf(stolen);
+olderMasterKey = masterKeyOf(olderSnapshot, stolen);
 
         assertThat(hostKey.isAcceptedBy(edge(1))).isTrue();
     }
@@ -107,6 +117,10 @@ class StolenHostLongIT extends ApplicationScenario {
         awaitHealthy(3);
         assertThat(rest().get("/join-tokens").findValuesAsText("state")).containsExactly("revoked");
         assertThat(ClusterCalls.leaders(edge(1))).hasSize(3).contains("edge-4");
+        Path stolenKeys = stolen.base().resolve("data/snapshot-keys");
+        String newer = snapshot("guestbook");
+        eventually(() -> assertThat(stolenKeys.resolve(masterKeyOf(newer, edge(4)) + ".json")).doesNotExist());
+        assertThat(stolenKeys.resolve(olderMasterKey + ".json")).exists();
     }
 
     @Test
