@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.identity.HostId;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.volumes.node.LocalVolumes;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.StoredVolume;
@@ -33,7 +34,6 @@ final class PersistentVolumes {
 
     private static final String PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
     private static final String HOST = "bowline.io/host";
-    private static final String HOST_LABEL = "node-restriction.kubernetes.io/bowline-host"; // set by the driver
     private static final String CLAIM = "bowline.io/claim";
     private static final String GENERATION = "bowline.io/generation";
 
@@ -149,7 +149,7 @@ final class PersistentVolumes {
     static PersistentVolume create(Origin origin) {
         Source source = origin.source();
         NodeSelectorRequirement onHost = new NodeSelectorRequirement(
-                HOST_LABEL, "In", List.of(source.host().value()));
+                BowlineLabels.HOST, "In", List.of(source.host().value()));
         return new PersistentVolumeBuilder()
                 .withNewMetadata()
                 .withName(source.volume())

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.access;
 
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -32,7 +33,7 @@ public record KubeconfigBindings(KubernetesClient api) {
             "An editor of this namespace could take over the cluster",
             "Choose the role view or another namespace, or create an admin kubeconfig for the whole cluster.");
 
-    private static final String ID = "bowline.io/kubeconfig";
+    private static final String ID = BowlineLabels.KUBECONFIG;
     private static final String RBAC = "rbac.authorization.k8s.io";
 
     /**

@@ -15,6 +15,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 
 /**
  * The desired state of this node.
@@ -27,7 +28,7 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
      * The node label whose value is the host id. Volumes are bound to it, because a node name can be reused. Kubernetes
      * does not let a kubelet set a label with this prefix.
      */
-    public static final String HOST_LABEL = "node-restriction.kubernetes.io/bowline-host";
+    public static final String HOST_LABEL = BowlineLabels.HOST;
 
     /** The label with which a kubelet registers. It marks a node as Bowline's before it has the {@link #HOST_LABEL}. */
     public static final String REGISTRATION_LABEL = "bowline.io/host";
