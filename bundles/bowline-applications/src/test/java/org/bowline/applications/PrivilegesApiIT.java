@@ -1,5 +1,6 @@
 package org.bowline.applications;
 
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -245,4 +246,18 @@ class PrivilegesApiIT extends ModuleFixture {
         eventually(() -> assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
                 .isEmpty());
     }
+
+@Test
+void aNamespaceWithAnEditorIsNotRaised() throws IOException {
+content.addPackage("1.0.0", PODS);
+String binding = """
+    metadata: {name: %1$s, labels: {bowline.io/kubeconfig: id-%1$s}}
+    roleRef: {kind: ClusterRole, name: %1$s}
+    """;
+for (String role : List.of("view", "edit", "admin")) {
+api.resource(Fixtures.object(RoleBinding.class, binding.formatted(role))).inNamespace(shop.namespace()).create();
+}
+
+assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install("path: /srv")))).contains("id-edit", "id-admin").doesNotContain("id-view");
+}
 }

@@ -140,7 +140,7 @@ class ChartCasesLongIT extends ApplicationScenario {
 
     @Test
     @Order(6)
-    void aPrivilegedPodNeedsConsentAndLocksOutTheEditorsOfItsNamespace() throws Exception {
+    void aPrivilegedPodNeedsConsentAndANamespaceWithoutEditors() throws Exception {
         Path editor = save(
                 "editor.conf",
                 shell(edge(1), "kubernetes:kubeconfig-create vendor --role edit --namespace daemon --expires-in 1h"));
@@ -159,13 +159,18 @@ class ChartCasesLongIT extends ApplicationScenario {
                       containers: [{name: main, image: '%s', command: [/bin/busybox, sleep, '600']}]""".formatted(
                         get("daemonsets -n daemon").findValue("image").asText().replaceFirst("@.*", ""));
 
-        assertThat(upgrade(REFUSED, "daemon", pod)).contains("hostPID=true");
-        shell(0, "app:upgrade daemon --accept unsigned,privileges -y --values -", pod);
+        assertThat(upgrade(REFUSED, "daemon", pod)).contains("kubernetes:kubeconfig-revoke");
+        String label = "label namespace daemon --overwrite pod-security.kubernetes.io/enforce=";
+        kubectl(label + "privileged");
         awaitFailure(listPods, "Forbidden");
         assertThat(shell(0, "kubernetes:kubeconfigs")).contains("No access to daemon");
-
-        upgrade(0, "daemon", "objects: []");
+        kubectl(label + "baseline");
         eventually(() -> assertThat(kubectl(listPods)).contains("PodList"));
+
+        shell(0, "kubernetes:kubeconfig-revoke vendor");
+        assertThat(upgrade(REFUSED, "daemon", pod)).contains("hostPID=true");
+        shell(0, "app:upgrade daemon --accept unsigned,privileges -y --values -", pod);
+        upgrade(0, "daemon", "objects: []");
     }
 
     @Test
@@ -184,6 +189,6 @@ class ChartCasesLongIT extends ApplicationScenario {
 
         awaitFailure(read(admin, edge(1), "secrets"), "access-was-revoked");
         assertThat(rest().get("/kubernetes/kubeconfigs").findValuesAsText("name"))
-                .containsExactly("laptop", "vendor");
+                .containsExactly("laptop");
     }
 }

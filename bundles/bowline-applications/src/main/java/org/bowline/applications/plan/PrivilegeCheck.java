@@ -1,5 +1,7 @@
 package org.bowline.applications.plan;
 
+import org.bowline.kubernetes.client.api.BowlineLabels;
+import org.bowline.kubernetes.client.api.ApiCalls;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -105,17 +107,33 @@ final class PrivilegeCheck {
         }
     }
 
-    private void planRaise(String level) {
+    private void planRaise(String level) throws IOException {
         if (!level.equals(PodSecurity.BASELINE)) {
             plan.refuse(
                     ApplicationRefusals.UNSUPPORTED,
                     "The chart needs privileged pods, but the namespace " + namespace + " enforces the level " + level);
             return;
         }
-        findings.change(namespace, PodSecurity.PRIVILEGED);
+        List<String> editors = editorKubeconfigs();
+if (!editors.isEmpty()) {
+plan.refuse(ApplicationRefusals.UNSUPPORTED,
+"The chart needs privileged pods, so the editors of the namespace " + namespace
++ " could become root on the nodes. Choose another namespace, or run kubernetes:kubeconfig-revoke for "
++ DisplayName.sanitise(String.join(", ", editors), DryRun.MAX_MESSAGE));
+return;
+}
+findings.change(namespace, PodSecurity.PRIVILEGED);
         findings.consent(
                 CONSENT,
                 "The namespace " + namespace
-                        + " will allow privileged pods, also for its other applications and for workloads that its editors have created");
+                        + " will allow privileged pods, also for its other applications and for any workloads, bindings"
++ " and service account tokens that its former editors have left");
     }
+
+/** Removing their bindings would not be enough, because an editor can create other credentials beforehand. */
+private List<String> editorKubeconfigs() throws IOException {
+var bindings = api.rbac().roleBindings().inNamespace(namespace).withLabel(BowlineLabels.KUBECONFIG);
+return ApiCalls.list(bindings, binding -> !binding.getRoleRef().getName().equals("view")).stream()
+.map(binding -> binding.getMetadata().getLabels().getOrDefault(BowlineLabels.KUBECONFIG, "")).toList();
+}
 }
