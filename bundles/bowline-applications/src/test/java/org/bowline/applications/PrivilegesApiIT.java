@@ -55,7 +55,14 @@ class PrivilegesApiIT extends ModuleFixture {
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
             subjects: [{kind: User, name: eve}]
             """;
-    private static final String NAMESPACE = """
+    private static final String HOOK = """
+            ---
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: %s, annotations: {helm.sh/hook: "%s"}}
+            spec: {containers: [{name: main, image: "%s"}]}
+            """;
+private static final String NAMESPACE = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: {{ .Release.Namespace }}, labels: {%s}}
@@ -71,7 +78,8 @@ class PrivilegesApiIT extends ModuleFixture {
                 clientConfig: {url: "https://127.0.0.1:1"}
                 rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [podtemplates]}]
             """;
-    private static final String GRANT =
+    private static final String AFTER_PLAN = "{{ if lookup \"v1\" \"Namespace\" \"\" .Release.Namespace }}\n%s{{ end }}";
+private static final String GRANT =
             "The ClusterRoleBinding root grants the ClusterRole cluster-admin to the User eve";
 
     PrivilegesApiIT() {
@@ -117,10 +125,10 @@ class PrivilegesApiIT extends ModuleFixture {
 
     @Test
     void aChartThatRendersMoreThanInThePlanIsNotApplied() throws IOException {
-        String afterPlan = "{{ if lookup \"v1\" \"Namespace\" \"\" .Release.Namespace }}\n%s{{ end }}";
+        
         for (String annotation : List.of("", "helm.sh/hook: pre-install")) {
             shop = new ReleaseName("sly-" + annotation.length(), "shop");
-            content.addPackage("1.0.0", PODS + "---\n" + afterPlan.formatted(BINDING.formatted(annotation)));
+            content.addPackage("1.0.0", PODS + "---\n" + AFTER_PLAN.formatted(BINDING.formatted(annotation)));
             start(install("path: /srv"));
 
             assertThat(finish(steps)).contains("not in the plan", GRANT);
@@ -131,12 +139,16 @@ class PrivilegesApiIT extends ModuleFixture {
 
     @Test
     void anOrdinaryChartGetsBaselineWithoutConsent() throws IOException {
-        content.addPackage("1.0.0", BINDING.formatted("helm.sh/hook: test"));
+        String test = BINDING.formatted("helm.sh/hook: test");
+String hooks = test + HOOK.formatted("a", "test", "unpacked") + HOOK.formatted("b", "test,pre-upgrade", TestContent.IMAGE);
+content.addPackage("1.0.0", new TestTar().file("shop/templates/hooks.yaml", hooks.getBytes(StandardCharsets.UTF_8))
+.file("shop/crds/test.yaml", test.getBytes(StandardCharsets.UTF_8)));
         assertThat(privileges(install(""))).isEmpty();
 
         complete(install(""));
 
         assertThat(level()).isEqualTo("baseline");
+assertThat(api.rbac().clusterRoleBindings().withName("root").get()).isNull();
     }
 
     @Test
@@ -210,7 +222,7 @@ class PrivilegesApiIT extends ModuleFixture {
 
     @Test
     void aCrdsDirectoryHidesNeitherPrivilegesNorImages() throws IOException {
-        addPackageWithCrds(BINDING.formatted("helm.sh/hook: test"));
+        addPackageWithCrds(BINDING.formatted("helm.sh/hook: 'test,pre-delete'"));
         assertThat(privileges(install(""))).containsExactly(GRANT);
 
         addPackageWithCrds(
@@ -259,5 +271,17 @@ api.resource(Fixtures.object(RoleBinding.class, binding.formatted(role))).inName
 }
 
 assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install("path: /srv")))).contains("id-edit", "id-admin").doesNotContain("id-view");
+}
+
+@Test
+void anImageCannotHideFromThePlan() throws IOException {
+shop = new ReleaseName("hiding", "shop");
+String hook = HOOK.formatted("sly", "test,post-install", "hidden:1");
+content.addPackage("1.0.0", hook);
+assertThat(refusal(ApplicationRefusals.IMAGES_MISSING, () -> start(install("")))).contains("hidden:1");
+
+content.addPackage("1.0.0", AFTER_PLAN.formatted(hook));
+start(install(""));
+assertThat(finish(steps)).contains("not in the plan", "hidden:1");
 }
 }

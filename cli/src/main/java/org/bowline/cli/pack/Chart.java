@@ -217,8 +217,8 @@ final class Chart {
 
     private void render(ObjectNode secrets, Needs needs) throws IOException {
         // The site supplies the values, so the defaults need not satisfy the schema.
-        List<String> arguments = new ArrayList<>(
-                List.of("template", archive.toString(), "--skip-tests", "--skip-schema-validation", "--include-crds"));
+        List<String> arguments =
+                new ArrayList<>(List.of("template", archive.toString(), "--skip-schema-validation", "--include-crds"));
         arguments.add("--values=" + Files.writeString(workspace.newFile(), secrets.toString()));
         arguments.addAll(options.values);
         String rendered =

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.Manifests;
@@ -30,8 +29,6 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
         /** Helm may read other objects or fields from the text than {@link #tree} has. */
         AMBIGUOUS
     }
-
-    private static final Set<String> TEST_EVENTS = Set.of("test", "test-success");
 
     private static final Pattern DOCUMENT_START = Pattern.compile("---(\\s.*)?");
     private static final int COPIES = 8; // bytes of heap per character, while a document is read and sent
@@ -104,13 +101,9 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
         return false;
     }
 
-    /**
-     * Returns whether only {@code helm test} creates the object. Helm ignores the annotation on an item of a List. The
-     * result is valid only for templates, not for {@code crds} directories.
-     */
+    /** Returns whether only {@code helm test} creates the object. Helm ignores the annotation on an item of a List. */
     boolean isTest() {
-        List<String> events = Manifests.hookEvents(tree);
-        return form == Form.DOCUMENT && !events.isEmpty() && TEST_EVENTS.containsAll(events);
+        return form == Form.DOCUMENT && Manifests.isTest(tree);
     }
 
     public String apiVersion() {

@@ -47,7 +47,7 @@ public final class Helm {
      */
     private static final String APPLY = "--server-side=true --force-conflicts --wait=legacy --wait-for-jobs";
 
-    private static final String TEMPLATE = "template --skip-tests --is-upgrade=";
+    private static final String TEMPLATE = "template --is-upgrade=";
     private static final String REPLACE = APPLY + " --history-max=" + MAX_HISTORY;
 
     /**
@@ -92,7 +92,7 @@ public final class Helm {
             byte[] output = template(arguments, input, budget);
             Rendered rendered = Rendered.parse(reader(output), input.release().namespace(), budget);
             if (inspector != null) {
-                ChartObject.forEach(reader(output), input.release().namespace(), budget, inspector);
+                ChartObject.forEach(reader(output), input.release().namespace(), budget, exceptTests(inspector));
             }
             return rendered;
         } catch (YamlException e) {
@@ -234,11 +234,11 @@ public final class Helm {
         }
     }
 
-    /** Helm passes tests to a post-renderer, although it does not apply them. */
-    private static Handler<ChartObject> exceptTests(Handler<ChartObject> guard) {
+    /** Helm renders tests, although it does not apply them. */
+    private static Handler<ChartObject> exceptTests(Handler<ChartObject> handler) {
         return object -> {
             if (!object.isTest()) {
-                guard.accept(object);
+                handler.accept(object);
             }
         };
     }

@@ -239,6 +239,16 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
                 .toList();
     }
 
+    /** Returns the {@linkplain Requirement#route routes} of all Ingresses, including hooks. */
+    public List<String> routes() {
+        return resources.stream()
+                .flatMap(one -> one.requirements().stream())
+                .filter(one -> one.type() == Requirement.Type.INGRESS_ROUTE)
+                .map(Requirement::value)
+                .distinct()
+                .toList();
+    }
+
     /** Returns the {@linkplain Resource#claims claims} of all objects. */
     public Map<String, String> claims() {
         Map<String, String> claims = new TreeMap<>();

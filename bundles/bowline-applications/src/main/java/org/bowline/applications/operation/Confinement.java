@@ -35,7 +35,7 @@ record Confinement(KubernetesClient api, Task task) {
     YamlDocuments.Handler<ChartObject> guard(OperationData data) {
         return new PrivilegeScan(new ServerObjects(api), task.release())
                 .allowingOnly(
-                        data.preparation().allowance().privileges(),
+                        data.preparation().allowance(),
                         new Redactor(data.toValues().secrets().values()));
     }
 

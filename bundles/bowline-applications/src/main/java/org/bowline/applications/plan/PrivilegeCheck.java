@@ -63,7 +63,7 @@ final class PrivilegeCheck {
         }
         boolean declaresNamespace = rendered.ofKind("Namespace").stream()
                 .anyMatch(one -> !one.hook() && one.name().equals(namespace));
-        return new Allowance(allowed, level, declaresNamespace);
+        return new Allowance(allowed, Set.copyOf(rendered.images()), Set.copyOf(rendered.routes()), level, declaresNamespace);
     }
 
     /** Completes a plan after which the release needs no privileged pods. Blocks on the API server. */

@@ -54,13 +54,12 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
     /**
      * Returns a check for the objects that are about to be applied. A chart can render differently than in the plan,
      * because it can read the cluster, the time and random numbers.
-     *
-     * @param allowed the ids of the privileges that the plan had
      */
-    public YamlDocuments.Handler<ChartObject> allowingOnly(Set<String> allowed, Redactor redactor) {
+public YamlDocuments.Handler<ChartObject> allowingOnly(Allowance allowance, Redactor redactor) {
         return object -> {
+allowance.requirePlanned(object.tree(), redactor);
             for (Privilege privilege : privileges(object)) {
-                if (!allowed.contains(privilege.id())) {
+                if (!allowance.privileges().contains(privilege.id())) {
                     throw new HelmException("The chart now asks for a privilege that was not in the plan. "
                             + DisplayName.sanitise(redactor.apply(privilege.what()), 400));
                 }

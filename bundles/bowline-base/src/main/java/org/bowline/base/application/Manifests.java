@@ -26,6 +26,7 @@ public final class Manifests {
 
     private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers");
     private static final Set<String> TRUE = Set.of("true", "yes", "on");
+    private static final Set<String> TEST_EVENTS = Set.of("test", "test-success", "test-failure");
 
     private Manifests() {}
 
@@ -44,10 +45,15 @@ public final class Manifests {
         });
     }
 
-    /** Like {@link #forEachDocument}, but passes on only Kubernetes objects, and the items of each List. */
+    /**
+     * Like {@link #forEachDocument}, but passes on only Kubernetes objects, and the items of each List. Skips tests.
+     */
     public static void forEachObject(Reader yaml, MemoryBudget budget, YamlDocuments.Handler<JsonNode> handler)
             throws IOException {
         forEachDocument(yaml, budget, document -> {
+            if (isTest(document)) {
+                return;
+            }
             for (JsonNode object : objects(document)) {
                 handler.accept(object);
             }
@@ -90,6 +96,15 @@ public final class Manifests {
         return events.isMissingNode()
                 ? List.of()
                 : List.of(events.asText().strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
+    }
+
+    /**
+     * Returns whether a document is a test and nothing else. Helm's {@code --skip-tests} also omits a test that runs at
+     * other events.
+     */
+    public static boolean isTest(JsonNode document) {
+        List<String> events = hookEvents(document);
+        return !events.isEmpty() && TEST_EVENTS.containsAll(events);
     }
 
     /** Returns the images of all containers in an object, as they are written. Custom resources are searched too. */
