@@ -1,7 +1,9 @@
 package org.bowline.applications.privilege;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,38 +18,81 @@ final class ObjectRules {
     /** These default roles cannot change the labels of a namespace. */
     private static final Set<String> NAMESPACE_ROLES = Set.of("view", "edit", "admin");
 
+    private static final String API_NAMESPACE = "default";
+    private static final String ROUTER = "traefik.ingress.kubernetes.io/router.";
+
     private ObjectRules() {}
 
     /** Returns the privileges of an object in the application's own namespace. */
-    static List<String> inOwnNamespace(JsonNode object) {
+    static List<String> inOwnNamespace(JsonNode object, String namespace) {
         String name = object.at("/metadata/name").asText();
         return switch (object.path("kind").asText()) {
             case "Role" ->
                 object.path("rules")
                         .valueStream()
-                        .filter(ObjectRules::canRelabel)
-                        .map(rule ->
-                                "A Role can lift the namespace's Pod Security level, because it " + describeRule(rule))
+                        .flatMap(rule -> describeOwnRule(rule, namespace).stream())
                         .toList();
-            case "RoleBinding" -> {
-                String role = object.at("/roleRef/name").asText();
-                boolean harmless = object.at("/roleRef/kind").asText().equals("Role") || NAMESPACE_ROLES.contains(role);
-                yield harmless
-                        ? List.of()
-                        : List.of("A RoleBinding grants the ClusterRole " + role + " in the namespace");
-            }
+            case "RoleBinding" -> describeOwnBinding(object, namespace);
             case "Secret" ->
                 name.startsWith("sh.helm.release.")
                                 || object.at("/metadata/labels/owner").asText().equals("helm")
                         ? List.of("The Secret " + name + " is a record of Helm, which can create any object")
                         : List.of();
-            case "Service" ->
-                object.at("/spec/externalIPs")
-                        .valueStream()
-                        .map(address -> "A Service intercepts the traffic to " + address.asText())
+            case "Ingress" ->
+                fields(object.at("/metadata/annotations"), ROUTER + "priority", ROUTER + "pathmatcher")
+                        .map(effect -> "An Ingress can take the requests of other applications, because it " + effect)
                         .toList();
+            case "Service", "Endpoints" -> describeApiRedirect(namespace, name);
+            case "EndpointSlice" ->
+                describeApiRedirect(
+                        namespace,
+                        object.at("/metadata/labels")
+                                .path("kubernetes.io/service-name")
+                                .asText(name));
             default -> List.of();
         };
+    }
+
+    private static Optional<String> describeOwnRule(JsonNode rule, String namespace) {
+        if (canRelabel(rule)) {
+            return Optional.of("A Role can lift the namespace's Pod Security level, because it " + describeRule(rule));
+        }
+        return canRedirect(rule, namespace)
+                ? Optional.of("A Role can redirect traffic, because it " + describeRule(rule))
+                : Optional.empty();
+    }
+
+    /** Many charts elect a leader through Endpoints, so these count only next to the Service of the API. */
+    private static boolean canRedirect(JsonNode rule, String namespace) {
+        boolean core = matches(rule, "apiGroups", "");
+        boolean addresses = core && matches(rule, "resources", "services/status", "*/status");
+        boolean endpoints = core && matches(rule, "resources", "endpoints") && namespace.equals(API_NAMESPACE);
+        boolean slices = matches(rule, "apiGroups", "discovery.k8s.io") && matches(rule, "resources", "endpointslices");
+        return (addresses || endpoints || slices) && matches(rule, "verbs", "create", "update", "patch");
+    }
+
+    private static List<String> describeApiRedirect(String namespace, String service) {
+        return namespace.equals(API_NAMESPACE) && service.equals("kubernetes")
+                ? List.of("The chart redirects the traffic to the Kubernetes API")
+                : List.of();
+    }
+
+    private static List<String> describeOwnBinding(JsonNode binding, String namespace) {
+        JsonNode role = binding.path("roleRef");
+        String grant = "A RoleBinding grants " + reference(role) + " in the namespace";
+        List<String> privileges = new ArrayList<>();
+        if (!role.path("kind").asText().equals("Role")
+                && !NAMESPACE_ROLES.contains(role.path("name").asText())) {
+            privileges.add(grant);
+        }
+        for (JsonNode subject : binding.path("subjects")) {
+            boolean own = subject.path("kind").asText().equals("ServiceAccount")
+                    && List.of("", namespace).contains(subject.path("namespace").asText(""));
+            if (!own) {
+                privileges.add(grant + " to " + reference(subject));
+            }
+        }
+        return privileges;
     }
 
     /**

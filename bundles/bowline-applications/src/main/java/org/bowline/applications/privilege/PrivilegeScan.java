@@ -108,7 +108,7 @@ allowance.requirePlanned(object.tree(), redactor);
                     object.tree(), (key.kind().startsWith("Cluster") ? "The " : "The cluster-wide ") + name(key));
         }
         if (key.namespace().equals(namespace) && !PodSecurity.isSystem(namespace)) {
-            return ObjectRules.inOwnNamespace(object.tree());
+            return ObjectRules.inOwnNamespace(object.tree(), namespace);
         }
         return ObjectRules.outside(
                 object.tree(), "The " + name(key) + " in the namespace " + DisplayName.sanitise(key.namespace(), 100));

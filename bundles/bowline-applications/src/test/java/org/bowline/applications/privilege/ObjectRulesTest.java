@@ -62,10 +62,14 @@ class ObjectRulesTest {
                 "kind: Role, rules: [{apiGroups: ['*'], resources: [roles], verbs: ['*']}]",
                 "kind: RoleBinding, roleRef: {kind: ClusterRole, name: cluster-admin}",
                 "kind: Secret, metadata: {name: record, labels: {owner: helm}}",
-                "kind: Service, spec: {externalIPs: [192.0.2.1]}"
+                "kind: RoleBinding, roleRef: {kind: Role}, subjects: [{kind: Group, name: 'system:authenticated'}]",
+                "kind: RoleBinding, roleRef: {name: edit}, subjects: [{kind: ServiceAccount, namespace: other}]",
+                "kind: Role, rules: [{apiGroups: [''], resources: [services/status], verbs: [patch]}]",
+                "kind: Role, rules: [{apiGroups: [discovery.k8s.io], resources: ['*'], verbs: [create]}]",
+                "kind: Ingress, metadata: {annotations: {traefik.ingress.kubernetes.io/router.priority: '999'}}"
             })
     void aWayOutOfTheNamespaceIsAPrivilege(String yaml) throws IOException {
-        assertThat(ObjectRules.inOwnNamespace(parse(yaml))).hasSize(1);
+        assertThat(ObjectRules.inOwnNamespace(parse(yaml), "shop")).hasSize(1);
     }
 
     @ParameterizedTest
@@ -73,10 +77,14 @@ class ObjectRulesTest {
             strings = {
                 "kind: Role, rules: [{apiGroups: [''], resources: [pods, secrets], verbs: ['*']}]",
                 "kind: RoleBinding, roleRef: {kind: ClusterRole, name: view}",
+                "kind: RoleBinding, roleRef: {kind: Role}, subjects: [{kind: ServiceAccount}]",
+                "kind: RoleBinding, roleRef: {kind: Role}, subjects: [{kind: ServiceAccount, namespace: shop}]",
+                "kind: Role, rules: [{apiGroups: ['*'], resources: [endpointslices], verbs: [list]}]",
+                "kind: Ingress, metadata: {annotations: {traefik.ingress.kubernetes.io/router.tls: 'true'}}",
                 "kind: Secret, metadata: {name: password}"
             })
     void accessToItsOwnNamespaceIsNotAPrivilege(String yaml) throws IOException {
-        assertThat(ObjectRules.inOwnNamespace(parse(yaml))).isEmpty();
+        assertThat(ObjectRules.inOwnNamespace(parse(yaml), "shop")).isEmpty();
     }
 
     @ParameterizedTest
@@ -85,5 +93,17 @@ class ObjectRulesTest {
     void aNamespaceWithoutALevelIsAPrivilege(String labels) throws IOException {
         assertThat(ObjectRules.outside(parse("kind: Namespace, metadata: {labels: {" + labels + "}}"), "It"))
                 .anyMatch(line -> line.contains("may allow privileged pods"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kind: Role, rules: [{apiGroups: [''], resources: [endpoints], verbs: [update]}]",
+                "kind: Endpoints, metadata: {name: kubernetes}",
+                "kind: EndpointSlice, metadata: {name: more, labels: {kubernetes.io/service-name: kubernetes}}"
+            })
+    void endpointsAreAPrivilegeOnlyInTheNamespaceOfTheApi(String yaml) throws IOException {
+        assertThat(ObjectRules.inOwnNamespace(parse(yaml), "default")).hasSize(1);
+        assertThat(ObjectRules.inOwnNamespace(parse(yaml), "shop")).isEmpty();
     }
 }
