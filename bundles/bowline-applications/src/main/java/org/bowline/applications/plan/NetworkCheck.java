@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.bowline.api.DisplayName;
+import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -47,6 +49,7 @@ final class NetworkCheck {
                 .toList();
         checkLoadBalancers(resources);
         checkRoutes(resources);
+        checkSharedHosts();
         for (Resource resource : resources) {
             for (String port : values(resource, Requirement.Type.HOST_PORT)) {
                 if (offer.reservedPorts().stream().map(String::valueOf).anyMatch(port::equals)) {
@@ -152,7 +155,7 @@ final class NetworkCheck {
             for (String route :
                     domain.isPresent() ? values(resource, Requirement.Type.INGRESS_ROUTE) : List.<String>of()) {
                 String needs = "needs " + new Requirement(Requirement.Type.INGRESS_ROUTE, route).describe();
-                String host = route.substring(0, Math.max(0, route.indexOf('/')));
+                String host = hostOf(route);
                 Ingress other = taken.get(route);
                 if (other != null) {
                     report(
@@ -169,6 +172,48 @@ final class NetworkCheck {
                 }
             }
         }
+    }
+
+    /** Traefik prefers the longer rule, so a new route can take requests without being equal to another. */
+    private void checkSharedHosts() {
+        Set<String> installed = Set.copyOf(plan.from().rendered().routes());
+        List<String> added = next.routes().stream()
+                .filter(route -> !installed.contains(route))
+                .toList();
+        Set<String> risks = new TreeSet<>();
+        for (Ingress other : otherIngresses()) {
+            String namespace = other.getMetadata().getNamespace();
+            if (namespace.equals(plan.release().namespace())) {
+                continue;
+            }
+            for (String host :
+                    routes(other).stream().map(NetworkCheck::hostOf).distinct().toList()) {
+                if (added.stream().anyMatch(route -> competes(route, host))) {
+                    risks.add("An Ingress can take requests for %s from the namespace %s"
+                            .formatted(host.isEmpty() ? "any host name" : host, namespace));
+                }
+            }
+        }
+        Plan.Builder findings = Plan.titled("Shared host names");
+        risks.forEach(risk -> findings.consent(PrivilegeCheck.CONSENT, risk));
+        plan.include(findings.build());
+    }
+
+    /** A route with neither a host name nor a path has the shortest rule, so it only gets what no other one takes. */
+    private static boolean competes(String route, String otherHost) {
+        String host = hostOf(route);
+        if (host.isEmpty()) {
+            return !route.equals("/");
+        }
+        return host.equals(otherHost) || host.equals(wildcardFor(otherHost)) || otherHost.equals(wildcardFor(host));
+    }
+
+    private static String wildcardFor(String host) {
+        return host.replaceFirst("^[^.]+", "*");
+    }
+
+    private static String hostOf(String route) {
+        return route.substring(0, Math.max(0, route.indexOf('/')));
     }
 
     /** Returns the Ingresses of other applications that Bowline serves. */

@@ -1,7 +1,5 @@
 package org.bowline.applications.plan;
 
-import org.bowline.kubernetes.client.api.BowlineLabels;
-import org.bowline.kubernetes.client.api.ApiCalls;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -21,6 +19,8 @@ import org.bowline.applications.privilege.NamespaceLevel;
 import org.bowline.applications.privilege.NamespaceLevel.Change;
 import org.bowline.applications.privilege.Privilege;
 import org.bowline.applications.values.Redactor;
+import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.PodSecurity;
 
 /**
@@ -28,7 +28,7 @@ import org.bowline.kubernetes.client.api.PodSecurity;
  * one plan.
  */
 final class PrivilegeCheck {
-    private static final String CONSENT = "privileges";
+    static final String CONSENT = "privileges";
 
     private final KubernetesClient api;
     private final PlanBuilder plan;
@@ -63,7 +63,8 @@ final class PrivilegeCheck {
         }
         boolean declaresNamespace = rendered.ofKind("Namespace").stream()
                 .anyMatch(one -> !one.hook() && one.name().equals(namespace));
-        return new Allowance(allowed, Set.copyOf(rendered.images()), Set.copyOf(rendered.routes()), level, declaresNamespace);
+        return new Allowance(
+                allowed, Set.copyOf(rendered.images()), Set.copyOf(rendered.routes()), level, declaresNamespace);
     }
 
     /** Completes a plan after which the release needs no privileged pods. Blocks on the API server. */
@@ -115,25 +116,29 @@ final class PrivilegeCheck {
             return;
         }
         List<String> editors = editorKubeconfigs();
-if (!editors.isEmpty()) {
-plan.refuse(ApplicationRefusals.UNSUPPORTED,
-"The chart needs privileged pods, so the editors of the namespace " + namespace
-+ " could become root on the nodes. Choose another namespace, or run kubernetes:kubeconfig-revoke for "
-+ DisplayName.sanitise(String.join(", ", editors), DryRun.MAX_MESSAGE));
-return;
-}
-findings.change(namespace, PodSecurity.PRIVILEGED);
+        if (!editors.isEmpty()) {
+            plan.refuse(
+                    ApplicationRefusals.UNSUPPORTED,
+                    "The chart needs privileged pods, so the editors of the namespace " + namespace
+                            + " could become root on the nodes. Choose another namespace, or run kubernetes:kubeconfig-revoke for "
+                            + DisplayName.sanitise(String.join(", ", editors), DryRun.MAX_MESSAGE));
+            return;
+        }
+        findings.change(namespace, PodSecurity.PRIVILEGED);
         findings.consent(
                 CONSENT,
                 "The namespace " + namespace
                         + " will allow privileged pods, also for its other applications and for any workloads, bindings"
-+ " and service account tokens that its former editors have left");
+                        + " and service account tokens that its former editors have left");
     }
 
-/** Removing their bindings would not be enough, because an editor can create other credentials beforehand. */
-private List<String> editorKubeconfigs() throws IOException {
-var bindings = api.rbac().roleBindings().inNamespace(namespace).withLabel(BowlineLabels.KUBECONFIG);
-return ApiCalls.list(bindings, binding -> !binding.getRoleRef().getName().equals("view")).stream()
-.map(binding -> binding.getMetadata().getLabels().getOrDefault(BowlineLabels.KUBECONFIG, "")).toList();
-}
+    /** Removing their bindings would not be enough, because an editor can create other credentials beforehand. */
+    private List<String> editorKubeconfigs() throws IOException {
+        var bindings = api.rbac().roleBindings().inNamespace(namespace).withLabel(BowlineLabels.KUBECONFIG);
+        return ApiCalls.list(
+                        bindings, binding -> !binding.getRoleRef().getName().equals("view"))
+                .stream()
+                .map(binding -> binding.getMetadata().getLabels().getOrDefault(BowlineLabels.KUBECONFIG, ""))
+                .toList();
+    }
 }

@@ -145,4 +145,22 @@ class NetworkCheckTest {
                 .asString()
                 .contains("not enforced");
     }
+
+    @Test
+    void aNewRouteForTheHostOfAnotherNamespaceNeedsConsent() throws IOException {
+        objects.add(Fixtures.object(Ingress.class, INGRESS.formatted(", namespace: other", "bank.site.internal", "/")));
+        objects.add(Fixtures.object(Ingress.class, INGRESS.formatted("2, namespace: shop", "shop.site.internal", "/")));
+        assertThat(check(SHOP).consents()).isEmpty();
+        assertThat(check(INGRESS.formatted("", "''", "/")).consents()).isEmpty();
+
+        for (String host : List.of("bank.site.internal", "'*.site.internal'", "''")) {
+            String ingress = INGRESS.formatted("", host, "/login");
+            assertThat(check(ingress).consents())
+                    .singleElement()
+                    .asString()
+                    .contains("privileges", "bank.site.internal", "namespace other");
+            installed = Fixtures.revision(ingress);
+            assertThat(check(ingress).consents()).isEmpty();
+        }
+    }
 }
