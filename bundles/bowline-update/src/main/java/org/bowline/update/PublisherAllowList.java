@@ -9,6 +9,9 @@ import org.osgi.service.component.annotations.Modified;
 /**
  * The keys in the {@code bowline.publishers} setting, whose form belongs to the settings module. Releases are verified
  * again whenever they change. Thread-safe.
+ *
+ * <p>The list is empty from the agent's start until the settings are applied. Waiting for them would keep an update
+ * from repairing a broken settings module.
  */
 @Component(service = PublisherAllowList.class, configurationPid = TrustRule.SETTING)
 public final class PublisherAllowList {

@@ -3,8 +3,8 @@ package org.bowline.driver.kubernetes.access;
 import java.util.List;
 
 /**
- * The kubeconfigs of a cluster, as far as one host knows them. No list of revocations is needed: an id up to
- * {@code newest} that is not listed has been revoked.
+ * The kubeconfigs of a cluster, as far as one host knows them. An id up to {@code newest} that is not listed has been
+ * revoked. A takeover can list it again, so {@link Authorization} also remembers the latest revocations.
  *
  * @param newest a later id belongs to a kubeconfig that this host has not heard of yet
  */
