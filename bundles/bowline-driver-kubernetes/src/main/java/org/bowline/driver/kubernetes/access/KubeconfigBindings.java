@@ -1,6 +1,5 @@
 package org.bowline.driver.kubernetes.access;
 
-import org.bowline.kubernetes.client.api.BowlineLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -13,15 +12,18 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.driver.kubernetes.controller.Attempts;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.PodSecurity;
 
@@ -76,16 +78,24 @@ public record KubeconfigBindings(KubernetesClient api) {
         if (!grant.canWrite() || grant.namespaces().isEmpty()) {
             return List.of();
         }
-        Predicate<Subject> usable = subject ->
-                subject.getKind().equals("ServiceAccount") && grant.namespaces().contains(subject.getNamespace());
-        return ApiCalls.list(
-                        api.rbac().clusterRoleBindings(),
-                        binding -> binding.getSubjects().stream().anyMatch(usable))
-                .stream()
-                .map(binding -> "Through a service account, the holder can also use the role %s in the whole cluster."
-                        .formatted(binding.getRoleRef().getName()))
-                .distinct()
-                .toList();
+        Predicate<Subject> usable = subject -> subject.getKind().equals("ServiceAccount")
+                && subject.getNamespace() != null // otherwise, that of its RoleBinding
+                && grant.namespaces().contains(subject.getNamespace());
+        String warning = "Through a service account, the holder can also use the role %s in %s.";
+        Set<String> warnings = new LinkedHashSet<>();
+        ApiCalls.forEach(api.rbac().clusterRoleBindings(), binding -> {
+            if (binding.getSubjects().stream().anyMatch(usable)) {
+                warnings.add(warning.formatted(binding.getRoleRef().getName(), "the whole cluster"));
+            }
+        });
+        ApiCalls.forEach(api.rbac().roleBindings().inAnyNamespace(), binding -> {
+            String namespace = binding.getMetadata().getNamespace();
+            if (!grant.namespaces().contains(namespace)
+                    && binding.getSubjects().stream().anyMatch(usable)) {
+                warnings.add(warning.formatted(binding.getRoleRef().getName(), "the namespace " + namespace));
+            }
+        });
+        return List.copyOf(warnings);
     }
 
     /** Creates the bindings of a kubeconfig whose namespaces have just been prepared. */

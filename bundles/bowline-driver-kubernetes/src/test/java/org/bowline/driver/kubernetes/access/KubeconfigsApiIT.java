@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.access;
 
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -129,10 +130,13 @@ class KubeconfigsApiIT {
                         .addNewSubject("", "ServiceAccount", "operator", shop)
                         .build())
                 .create();
-        assertThat(bindings.prepareNamespaces(grant("edit", shop)))
-                .singleElement()
-                .asString()
-                .contains("cluster-admin");
+        for (String namespace : List.of(shop, "kube-system")) {
+api.resource(new RoleBindingBuilder().withNewMetadata().withNamespace(namespace).withName("operator").endMetadata()
+.withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", "edit")
+.addNewSubject("", "ServiceAccount", "local", null).addNewSubject("", "ServiceAccount", "operator", shop).build()).create();
+}
+assertThat(bindings.prepareNamespaces(grant("edit", shop))).satisfiesExactly(
+warning -> assertThat(warning).contains("cluster-admin"), warning -> assertThat(warning).contains("edit", "kube-system"));
 
         new PodSecurity(api).enforce(shop, PodSecurity.PRIVILEGED);
         reconcile(site.list());
