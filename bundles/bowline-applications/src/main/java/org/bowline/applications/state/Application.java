@@ -21,9 +21,15 @@ import org.bowline.volumes.api.Volumes.Volume;
  * @param packages the packages that were installed successfully and have not been cleaned up, most recent first
  * @param claims the claims of all versions, as in {@link Rendered.Resource#claims}, so that their volumes can still be
  *     found after uninstalling
+ * @param signers the keys that signed the last installed version. They outlast an uninstallation, as the data does
  */
 public record Application(
-        String cluster, ReleaseName release, List<Finished> history, List<Digest> packages, Set<String> claims) {
+        String cluster,
+        ReleaseName release,
+        List<Finished> history,
+        List<Digest> packages,
+        Set<String> claims,
+        List<String> signers) {
 
     private static final int MAX_HISTORY = 40;
 
@@ -31,6 +37,7 @@ public record Application(
         history = List.copyOf(history);
         packages = List.copyOf(packages);
         claims = Set.copyOf(claims);
+        signers = List.copyOf(signers);
     }
 
     /**
@@ -61,7 +68,7 @@ public record Application(
     }
 
     public static Application of(String cluster, ReleaseName release) {
-        return new Application(cluster, release, List.of(), List.of(), Set.of());
+        return new Application(cluster, release, List.of(), List.of(), Set.of(), List.of());
     }
 
     /** Returns the most recently finished operation. */
@@ -106,15 +113,6 @@ public record Application(
         return restored < revision ? installerOf(restored) : Optional.empty();
     }
 
-    /** Returns the keys that signed the last installed version. They outlast an uninstallation, as the data does. */
-    public List<String> signers() {
-        return history.stream()
-                .filter(one -> one.succeeded() && one.request().action() != Action.UNINSTALL)
-                .findFirst()
-                .map(one -> one.request().signers())
-                .orElse(List.of());
-    }
-
     /** Returns the volumes that were created for the application's claims. */
     public List<Volume> volumes(List<Volume> all) {
         return all.stream()
@@ -135,11 +133,11 @@ public record Application(
 
     public Application withClaims(Set<String> more) {
         Set<String> all = Stream.concat(claims.stream(), more.stream()).collect(Collectors.toSet());
-        return new Application(cluster, release, history, packages, all);
+        return new Application(cluster, release, history, packages, all, signers);
     }
 
     public Application withPackages(List<Digest> next) {
-        return new Application(cluster, release, history, next, claims);
+        return new Application(cluster, release, history, next, claims, signers);
     }
 
     /** Returns a copy with one more operation in its history. */
@@ -154,6 +152,7 @@ public record Application(
                 release,
                 Stream.concat(Stream.of(finished), earlier).limit(MAX_HISTORY).toList(),
                 Stream.concat(installed, packages.stream()).distinct().toList(),
-                claims);
+                claims,
+                finished.succeeded() && !uninstalled ? request.signers() : signers);
     }
 }

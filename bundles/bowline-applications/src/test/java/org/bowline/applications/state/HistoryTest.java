@@ -10,6 +10,7 @@ import static org.bowline.applications.Fixtures.succeeded;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.state.Application.Finished;
@@ -99,5 +100,18 @@ class HistoryTest {
                 INSTALLED.finish(succeeded(Action.UPGRADE, 1)).finish(restored).finish(succeeded(Action.UPGRADE, 3));
 
         assertThat(application.lastSnapshotOf(2)).isEmpty();
+    }
+
+    @Test
+    void onlyASuccessfulDeploymentChangesTheSigners() {
+        Application application =
+                new Application(NEW.cluster(), NEW.release(), List.of(), List.of(), Set.of(), List.of("acme"));
+        for (int base = 1; base <= 41; base++) {
+            application = application.finish(rolledBack(base));
+        }
+
+        assertThat(application.finish(succeeded(Action.UNINSTALL, 42)).signers())
+                .containsExactly("acme");
+        assertThat(application.finish(succeeded(Action.UPGRADE, 42)).signers()).isEmpty();
     }
 }
