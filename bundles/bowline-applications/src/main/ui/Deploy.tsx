@@ -18,7 +18,10 @@ export function DeployDialog({
   application?: Application;
 }) {
   const upgraded = application && isInstalled(application) ? application : null;
-  const [packageId, setPackageId] = useState(source.id);
+  const uploads = [source, ...page.packages].filter((one) => one.name === source.name);
+  // A later upload must not take the place of a package with the same version.
+  const isAmbiguous = ({ id, version }: Package) => uploads.some((one) => one.version === version && one.id !== id);
+  const [packageId, setPackageId] = useState(isAmbiguous(source) ? '' : source.id);
   const [name, setName] = useState(application?.name ?? source.name);
   const [namespace, setNamespace] = useState(application?.namespace ?? '');
   const [timeout, setTimeoutText] = useState('300');
@@ -28,7 +31,7 @@ export function DeployDialog({
   const [typedYaml, setTypedYaml] = useState<string | null>(null);
   const [reviewing, setReviewing] = useState(false);
   const query = application ? `?application=${encodeURIComponent(application.id)}` : '';
-  const [form, failed] = useGet<ValuesForm>(`/application-packages/${packageId}/form${query}`);
+  const [form, failed] = useGet<ValuesForm>(`/application-packages/${packageId || source.id}/form${query}`);
   const inputs = useMemo(() => (form ? inputsOf(form) : []), [form]);
   const changed = inputs.filter((one) => isChanged(one, edits));
   const invalid = changed.find((one) => parse(one, edits[one.pointer]).error);
@@ -61,22 +64,24 @@ export function DeployDialog({
 
   const formError = invalid && typedYaml === null ? `Correct the value of ${invalid.path.join('.')}.` : null;
   const timeoutError = /^[1-9]\d{0,5}$/.test(timeout.trim()) ? null : 'Enter the timeout as a whole number of seconds.';
+  const unselected = packageId ? null : `Several packages have the version ${source.version}. Select one.`;
   const actions = (
     <>
       <Button onClick={page.close}>Cancel</Button>
       <Button
         kind="primary"
-        reason={form ? (formError ?? timeoutError) : 'The form has not been loaded.'}
+        reason={unselected ?? (form ? (formError ?? timeoutError) : 'The form has not been loaded.')}
         onClick={() => setReviewing(true)}
       >
         Review
       </Button>
     </>
   );
-  const versions = [source, ...page.packages]
-    .filter((one) => one.name === source.name)
-    .map((one) => [one.id, `${one.version} (${one.signature.text}; uploaded by ${one.addedBy})`]);
-  const state = form && { form, edits, setEdits, generate, setGenerate };
+  const versions = uploads.map((one) => {
+    const digest = isAmbiguous(one) ? `; ${one.id.replace('sha256:', '').slice(0, 12)}` : '';
+    return [one.id, `${one.version} (${one.signature.text}; uploaded by ${one.addedBy}${digest})`];
+  });
+  const state = !unselected && form && { form, edits, setEdits, generate, setGenerate };
   const toggleEditor = () => {
     setEditor(!asYaml);
     setTypedYaml(null);
@@ -89,9 +94,9 @@ export function DeployDialog({
         <Choice
           label="Package version"
           value={packageId}
-          options={Object.fromEntries(versions)}
+          options={Object.fromEntries(unselected ? [['', 'Select a package'], ...versions] : versions)}
           onPick={setPackageId}
-          hint={upgraded && `Version ${upgraded.version} is installed.`}
+          hint={unselected ?? (upgraded && `Version ${upgraded.version} is installed.`)}
         />
         <Field
           label="Timeout in seconds"
@@ -102,7 +107,7 @@ export function DeployDialog({
       </div>
       <div style={{ ...ROW, justifyContent: 'space-between', paddingTop: '12px', borderTop: '1px solid var(--line)' }}>
         <h3 style={{ margin: 0, fontSize: '15px' }}>Values</h3>
-        {inputs.length > 0 && (
+        {state && inputs.length > 0 && (
           <Button reason={asYaml ? null : formError} onClick={toggleEditor}>
             {typedYaml !== null ? 'Discard the YAML edits and use the form' : asYaml ? 'Use the form' : 'Edit as YAML'}
           </Button>

@@ -37,10 +37,7 @@ export function Details({ page, application, notices }: Props & { notices: Compo
   const props = { page, application };
   const installed = isInstalled(application);
   const reason = whyBlocked(page, application);
-  const uploads = page.packages.filter((one) => one.name === chart);
-  // A later upload must not take the place of a package with the same version.
-  const candidates = uploads.filter((one) => one.version === uploads[0].version).reverse();
-  const newest = candidates.find((one) => one.signature.status === 'trusted') ?? candidates[0];
+  const newest = page.packages.find((one) => one.name === chart);
   return (
     <>
       <PageHead title={id} lead={<Link href="/applications">All applications</Link>}>

@@ -10,7 +10,7 @@ import { after, missingRoleToRun, ROOT } from './actions';
 import { HostRoles, nodeRequests, type Roles } from './HostRoles';
 import { ControlPlaneSize, sizeProblem } from './ControlPlaneSize';
 import { ParameterFields, withDefaults, type Values } from './Parameters';
-import { ProviderChoice } from './ProviderChoice';
+import { ProviderChoice, unlessAmbiguous } from './ProviderChoice';
 
 const STEPS = ['Provider', 'Hosts and roles', 'Plan'];
 const LAST = STEPS.length - 1;
@@ -91,7 +91,8 @@ function WizardSteps({ step }: { step: number }) {
 /** Preselects Kubernetes if it is usable, or else the only usable provider. */
 function suggestedProvider(state: State, clusters: Clusters): Provider | null {
   const fit = clusters.providers.filter((one) => !one.unfit && !missingRoleToRun(state, one));
-  return fit.find((one) => one.driver === 'kubernetes') ?? (fit.length === 1 ? fit[0] : null);
+  const suggested = fit.find((one) => one.driver === 'kubernetes') ?? (fit.length === 1 ? fit[0] : null);
+  return unlessAmbiguous(suggested, clusters.providers);
 }
 
 function selfLeads(clusters: Clusters): Roles {

@@ -40,6 +40,11 @@ export function ProviderChoice({ name, onName, ...choice }: Props) {
   );
 }
 
+/** Returns the provider to preselect, or null if another upload has its name and version. */
+export function unlessAmbiguous(suggested: Provider | null, providers: Provider[]): Provider | null {
+  return providers.filter((one) => one.title === suggested?.title).length > 1 ? null : suggested;
+}
+
 /** Lets the user select a provider. Unusable providers are listed with the reason. */
 export function Providers(props: Choice & { legend: string; children?: ComponentChildren }) {
   const { legend, providers, provider, onProvider, children } = props;

@@ -5,7 +5,7 @@ import { Notice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { useStore } from '../../store';
 import { after, missingRoleToRun, ROOT } from './actions';
-import { Providers } from './ProviderChoice';
+import { Providers, unlessAmbiguous } from './ProviderChoice';
 
 interface Props {
   clusters: Clusters;
@@ -57,7 +57,7 @@ interface UpgradeProps {
 
 function Upgrade({ cluster, versions, onClose }: UpgradeProps) {
   const fit = versions.filter((one) => !one.unfit && one.content !== cluster.content);
-  const [version, setVersion] = useState<Provider | null>(fit.length === 1 ? fit[0] : null);
+  const [version, setVersion] = useState(unlessAmbiguous(fit.length === 1 ? fit[0] : null, versions));
   const [workersFirst, setWorkersFirst] = useState(false);
   return (
     <PlanConfirm
