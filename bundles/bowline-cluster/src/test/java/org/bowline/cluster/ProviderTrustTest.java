@@ -140,7 +140,23 @@ class ProviderTrustTest extends FiveHosts {
                 new ClusterChange.Upgrade(upload(bundle(2), ADMIN), false),
                 Approval.accepting(TrustRule.UNSIGNED));
         assertThat(plan(new ClusterChange.Restart(b.id())).refused()).isEmpty();
+        Plan addition = plan(new ClusterChange.Add(fleet.roles("", "c")));
+        assertThat(PlanLines.of(addition, "")).contains("Signature: Not signed", "Uploaded by: " + ADMIN.name());
+        assertThat(addition.consents()).isEmpty();
+        assertThat(addition.refused()).isEmpty();
         a.clusters().change(new ClusterChange.Upgrade(upload(signed(2), OPERATOR), false), ADMIN);
+    }
+
+    @Test
+    void aNodeCanBeReplacedWhileSignaturesCannotBeChecked() throws IOException {
+        run(upload(signed(1), OPERATOR));
+        ClusterChange replace = new ClusterChange.Replace(b.id(), c.id());
+        assertThat(PlanLines.of(plan(replace), "")).contains("Signature: Signed by acme");
+
+        a.trust.unbindSettings(fleet.settings);
+
+        assertThat(plan(replace).warnings()).anyMatch(line -> line.contains("cannot be checked"));
+        assertThat(plan(replace).refused()).isEmpty();
     }
 
     @Test

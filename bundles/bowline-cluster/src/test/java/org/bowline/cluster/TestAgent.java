@@ -42,6 +42,7 @@ final class TestAgent implements Closeable {
     static final Actor ADMIN = new Actor("admin", "rest");
     private static final Cell SYNCED = new Cell("synced", 100, "", "");
 
+    ProviderTrust trust;
     final TestIdentity identity = new TestIdentity();
     final FakeDriver driver = new FakeDriver();
     final MemoryGroup group;
@@ -74,7 +75,7 @@ final class TestAgent implements Closeable {
 
     /** Starts the module. If it was stopped earlier, it reloads its state from disk. */
     void start() throws IOException {
-        ProviderTrust trust = new ProviderTrust(host, fleet.catalog, fleet.catalog.store);
+        trust = new ProviderTrust(host, fleet.catalog, fleet.catalog.store);
         trust.bindSettings(fleet.settings);
         clusters = new GroupClusters(
                 host.data().resolve("cluster"),

@@ -86,9 +86,7 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
     /** Returns the part of a plan that names the signer and the uploader, with its consents or its refusal. */
     public Plan assess(Code code) {
         Verification signature = code.signature();
-        Plan.Builder plan = Plan.titled(code.title())
-                .change("Signature", signature.text())
-                .change("Uploaded by", code.uploader().map(Actor::name).orElse("unknown"));
+        Plan.Builder plan = Plan.titled(code.title()).changes(describe(signature, code.uploader()));
         Optional<Reason> refusal = refusal(code.title(), signature);
         if (refusal.isPresent()) {
             return plan.refuse(refusal.get()).build();
@@ -103,6 +101,13 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
         }
         addSignerChanges(plan, code);
         return plan.build();
+    }
+
+    /** Returns only the lines that name the signer and the uploader, for code that the site has already accepted. */
+    public static List<Plan.Change> describe(Verification signature, Optional<Actor> uploader) {
+        return List.of(
+                new Plan.Change("Signature", signature.text()),
+                new Plan.Change("Uploaded by", uploader.map(Actor::name).orElse("unknown")));
     }
 
     private void addSignerChanges(Plan.Builder plan, Code code) {

@@ -68,13 +68,21 @@ public final class ProviderTrust {
         settings.compareAndSet(unbound, null);
     }
 
-    /** Returns the draft's plan. If the change selects other code, the plan includes the rule's findings. */
+    /**
+     * Returns the draft's plan. If the change selects other code, the plan includes the rule's findings. If it adds a
+     * node, the plan names the signer and the uploader.
+     */
     public Plan review(Snapshot snapshot, Draft draft, Actor actor) throws IOException {
         Plan plan = draft.plan();
         Cluster.Provider target = draft.next().map(Cluster::provider).orElse(null);
         Cluster.Provider running = snapshot.cluster().map(Cluster::provider).orElse(null);
-        if (target == null || target.content() == null || target.equals(running)) {
+        if (target == null || target.content() == null) {
             return plan;
+        }
+        if (target.equals(running)) {
+            boolean addsNode = !hosts(snapshot.cluster().orElseThrow())
+                    .containsAll(hosts(draft.next().orElseThrow()));
+            return addsNode ? withOrigin(plan, target.title(), target.content()) : plan;
         }
         CatalogItem item = item(target.content());
         TrustRule rule = rule(item);
@@ -99,6 +107,25 @@ public final class ProviderTrust {
                 .include(plan)
                 .include(rule.assess(code))
                 .build();
+    }
+
+    private static List<HostId> hosts(Cluster cluster) {
+        return cluster.nodes().stream().map(Cluster.Node::host).toList();
+    }
+
+    /** The cluster already runs this code, so nothing about it may keep a failed node from being replaced. */
+    private Plan withOrigin(Plan plan, String title, Digest content) {
+        try {
+            CatalogItem item = item(content);
+            Verification signature = inspect(content).verify(rule(item).publishers());
+            return Plan.titled(plan.title())
+                    .phrase(plan.phrase())
+                    .include(plan)
+                    .changes(TrustRule.describe(signature, Optional.of(item.addedBy())))
+                    .build();
+        } catch (IOException e) {
+            return plan.withWarnings(List.of("The signature of " + title + " cannot be checked: " + e.getMessage()));
+        }
     }
 
     private CatalogItem item(Digest content) throws RefusedException {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.api.Actor;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.plan.Plan;
@@ -46,9 +47,9 @@ record ReleaseTrust(RolloutChecks checks) {
         List<Digest> current = undone.set().releases().toList();
         for (VerifiedRelease release : verified(undone.before().releases().filter(one -> !current.contains(one)))) {
             if (!release.signers().isEmpty()) {
-                Plan origin = assess(release, List.of());
-                plan.section("Release " + origin.title());
-                origin.changes().forEach(change -> plan.change(change.subject(), change.what()));
+                plan.section("Release " + release.manifest().orElseThrow().title());
+                TrustRule.describe(publishers(release.signers()).signedBy(keys(release)), uploader(release))
+                        .forEach(change -> plan.change(change.subject(), change.what()));
             }
         }
     }
@@ -60,15 +61,23 @@ record ReleaseTrust(RolloutChecks checks) {
     private Plan assess(VerifiedRelease release, List<VerifiedRelease> replaced) {
         List<Publishers.Publisher> signers = new ArrayList<>(release.signers());
         replaced.forEach(old -> signers.addAll(old.signers()));
-        Publishers publishers = new Publishers(CodeKind.RELEASE, signers, List.of(), List.of());
+        Publishers publishers = publishers(signers);
         var code = new TrustRule.Code(
                 release.manifest().orElseThrow().title(),
                 publishers.signedBy(keys(release)),
-                checks.catalog().item(release.digest()).map(CatalogItem::addedBy),
+                uploader(release),
                 List.of(),
                 replaced.stream().map(ReleaseTrust::keys).toList(),
                 false);
         return new TrustRule(publishers, true).assess(code);
+    }
+
+    private static Publishers publishers(List<Publishers.Publisher> signers) {
+        return new Publishers(CodeKind.RELEASE, signers, List.of(), List.of());
+    }
+
+    private Optional<Actor> uploader(VerifiedRelease release) {
+        return checks.catalog().item(release.digest()).map(CatalogItem::addedBy);
     }
 
     /** A release whose key has been removed is identified by the keys that it claims. */
