@@ -1,8 +1,8 @@
 package org.bowline.applications;
 
-import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,6 +40,7 @@ class PrivilegesApiIT extends ModuleFixture {
                     spec:
                       restartPolicy: Never
                       hostPID: true
+                      priorityClassName: system-node-critical
                       volumes: [{name: host, hostPath: {path: {{ .Values.path }}}}]
                       containers:
                         - name: agent
@@ -62,7 +63,7 @@ class PrivilegesApiIT extends ModuleFixture {
             metadata: {name: %s, annotations: {helm.sh/hook: "%s"}}
             spec: {containers: [{name: main, image: "%s"}]}
             """;
-private static final String NAMESPACE = """
+    private static final String NAMESPACE = """
             apiVersion: v1
             kind: Namespace
             metadata: {name: {{ .Release.Namespace }}, labels: {%s}}
@@ -78,8 +79,9 @@ private static final String NAMESPACE = """
                 clientConfig: {url: "https://127.0.0.1:1"}
                 rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [podtemplates]}]
             """;
-    private static final String AFTER_PLAN = "{{ if lookup \"v1\" \"Namespace\" \"\" .Release.Namespace }}\n%s{{ end }}";
-private static final String GRANT =
+    private static final String AFTER_PLAN =
+            "{{ if lookup \"v1\" \"Namespace\" \"\" .Release.Namespace }}\n%s{{ end }}";
+    private static final String GRANT =
             "The ClusterRoleBinding root grants the ClusterRole cluster-admin to the User eve";
 
     PrivilegesApiIT() {
@@ -107,7 +109,13 @@ private static final String GRANT =
         String risks =
                 refusal(Approval.CONSENT_REQUIRED, () -> install("path: /srv").start(Approval.accepting("unsigned")));
         assertThat(risks)
-                .contains("privileged=true", "hostPID=true", "NET_ADMIN", "hostPath \"/srv\"", GRANT)
+                .contains(
+                        "privileged=true",
+                        "hostPID=true",
+                        "NET_ADMIN",
+                        "system-node-critical",
+                        "hostPath \"/srv\"",
+                        GRANT)
                 .doesNotContain("CHOWN");
         complete(install("path: /srv"));
         assertThat(level()).isEqualTo("privileged");
@@ -118,14 +126,14 @@ private static final String GRANT =
         complete(upgrade("path: ''"));
         assertThat(level()).isEqualTo("baseline");
 
-        assertThat(privileges(rollback(false))).hasSize(6).contains(GRANT);
+        assertThat(privileges(rollback(false))).hasSize(7).contains(GRANT);
         complete(rollback(false));
         assertThat(level()).isEqualTo("privileged");
     }
 
     @Test
     void aChartThatRendersMoreThanInThePlanIsNotApplied() throws IOException {
-        
+
         for (String annotation : List.of("", "helm.sh/hook: pre-install")) {
             shop = new ReleaseName("sly-" + annotation.length(), "shop");
             content.addPackage("1.0.0", PODS + "---\n" + AFTER_PLAN.formatted(BINDING.formatted(annotation)));
@@ -140,15 +148,20 @@ private static final String GRANT =
     @Test
     void anOrdinaryChartGetsBaselineWithoutConsent() throws IOException {
         String test = BINDING.formatted("helm.sh/hook: test");
-String hooks = test + HOOK.formatted("a", "test", "unpacked") + HOOK.formatted("b", "test,pre-upgrade", TestContent.IMAGE);
-content.addPackage("1.0.0", new TestTar().file("shop/templates/hooks.yaml", hooks.getBytes(StandardCharsets.UTF_8))
-.file("shop/crds/test.yaml", test.getBytes(StandardCharsets.UTF_8)));
+        String hooks = test
+                + HOOK.formatted("a", "test", "unpacked")
+                + HOOK.formatted("b", "test,pre-upgrade", TestContent.IMAGE);
+        content.addPackage(
+                "1.0.0",
+                new TestTar()
+                        .file("shop/templates/hooks.yaml", hooks.getBytes(StandardCharsets.UTF_8))
+                        .file("shop/crds/test.yaml", test.getBytes(StandardCharsets.UTF_8)));
         assertThat(privileges(install(""))).isEmpty();
 
         complete(install(""));
 
         assertThat(level()).isEqualTo("baseline");
-assertThat(api.rbac().clusterRoleBindings().withName("root").get()).isNull();
+        assertThat(api.rbac().clusterRoleBindings().withName("root").get()).isNull();
     }
 
     @Test
@@ -259,29 +272,34 @@ assertThat(api.rbac().clusterRoleBindings().withName("root").get()).isNull();
                 .isEmpty());
     }
 
-@Test
-void aNamespaceWithAnEditorIsNotRaised() throws IOException {
-content.addPackage("1.0.0", PODS);
-String binding = """
+    @Test
+    void aNamespaceWithAnEditorIsNotRaised() throws IOException {
+        content.addPackage("1.0.0", PODS);
+        String binding = """
     metadata: {name: %1$s, labels: {bowline.io/kubeconfig: id-%1$s}}
     roleRef: {kind: ClusterRole, name: %1$s}
     """;
-for (String role : List.of("view", "edit", "admin")) {
-api.resource(Fixtures.object(RoleBinding.class, binding.formatted(role))).inNamespace(shop.namespace()).create();
-}
+        for (String role : List.of("view", "edit", "admin")) {
+            api.resource(Fixtures.object(RoleBinding.class, binding.formatted(role)))
+                    .inNamespace(shop.namespace())
+                    .create();
+        }
 
-assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install("path: /srv")))).contains("id-edit", "id-admin").doesNotContain("id-view");
-}
+        assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install("path: /srv"))))
+                .contains("id-edit", "id-admin")
+                .doesNotContain("id-view");
+    }
 
-@Test
-void anImageCannotHideFromThePlan() throws IOException {
-shop = new ReleaseName("hiding", "shop");
-String hook = HOOK.formatted("sly", "test,post-install", "hidden:1");
-content.addPackage("1.0.0", hook);
-assertThat(refusal(ApplicationRefusals.IMAGES_MISSING, () -> start(install("")))).contains("hidden:1");
+    @Test
+    void anImageCannotHideFromThePlan() throws IOException {
+        shop = new ReleaseName("hiding", "shop");
+        String hook = HOOK.formatted("sly", "test,post-install", "hidden:1");
+        content.addPackage("1.0.0", hook);
+        assertThat(refusal(ApplicationRefusals.IMAGES_MISSING, () -> start(install(""))))
+                .contains("hidden:1");
 
-content.addPackage("1.0.0", AFTER_PLAN.formatted(hook));
-start(install(""));
-assertThat(finish(steps)).contains("not in the plan", "hidden:1");
-}
+        content.addPackage("1.0.0", AFTER_PLAN.formatted(hook));
+        start(install(""));
+        assertThat(finish(steps)).contains("not in the plan", "hidden:1");
+    }
 }

@@ -109,7 +109,8 @@ final class DryRun implements Handler<ChartObject> {
             String message = moved ? reply.message().replace(EMPTY_NAMESPACE, namespace) : reply.message();
             Rejection rejection = new Rejection(object.key(), reply.status(), message, hook, oldSchema);
             boolean mayPassLater = hook && rejection.isImmutable(); // Helm recreates a hook
-            boolean raised = message.contains("violates PodSecurity \"baseline")
+            boolean raised = (message.contains("violates PodSecurity \"baseline")
+                            || message.contains("system-priority.bowline.io"))
                     && namespace.equals(plan.release().namespace()); // see PrivilegeCheck
             boolean notMoved = moved && message.contains("does not match the namespace"); // it may be a YAML alias
             if (!mayPassLater

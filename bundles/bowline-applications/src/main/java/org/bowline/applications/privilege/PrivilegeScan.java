@@ -55,9 +55,9 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
      * Returns a check for the objects that are about to be applied. A chart can render differently than in the plan,
      * because it can read the cluster, the time and random numbers.
      */
-public YamlDocuments.Handler<ChartObject> allowingOnly(Allowance allowance, Redactor redactor) {
+    public YamlDocuments.Handler<ChartObject> allowingOnly(Allowance allowance, Redactor redactor) {
         return object -> {
-allowance.requirePlanned(object.tree(), redactor);
+            allowance.requirePlanned(object.tree(), redactor);
             for (Privilege privilege : privileges(object)) {
                 if (!allowance.privileges().contains(privilege.id())) {
                     throw new HelmException("The chart now asks for a privilege that was not in the plan. "
@@ -133,6 +133,11 @@ allowance.requirePlanned(object.tree(), redactor);
         for (String violation : violations.orElse(List.of())) {
             privileges.add(
                     Privilege.of("Pods exceed the level baseline: " + violation, key, Privilege.Type.ABOVE_BASELINE));
+        }
+        String priority = template.at("/spec/priorityClassName").asText();
+        if (PodSecurity.isSystemPriority(priority)) {
+            privileges.add(Privilege.of(
+                    "Pods can evict others with the priority class " + priority, key, Privilege.Type.ABOVE_BASELINE));
         }
         Set<String> writable = writableVolumes(template.path("spec"));
         for (JsonNode volume : template.at("/spec/volumes")) {

@@ -56,7 +56,7 @@ public final class Addons {
                     NodePaths.DNS.toString(),
                     "reservedPorts",
                     ports);
-            kubectl.apply(Stream.of("addons.yaml", "helm-records.yaml", "api-service.yaml")
+            kubectl.apply(Stream.of("addons.yaml", "editor-policies.yaml")
                     .map(template -> Templates.render(template, values))
                     .collect(Collectors.joining("---\n")));
             applied = desired;

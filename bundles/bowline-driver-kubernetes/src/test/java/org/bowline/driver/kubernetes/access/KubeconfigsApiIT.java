@@ -1,6 +1,5 @@
 package org.bowline.driver.kubernetes.access;
 
-import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,7 +13,9 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -49,6 +50,8 @@ class KubeconfigsApiIT {
     @RegisterExtension
     static final TestApiServer SERVER = new TestApiServer("clusterrole-aggregation-controller");
 
+    private static final String BACKEND = "{service: {name: web, port: {number: 80}}}";
+
     private final TestKubeconfigs site = new TestKubeconfigs();
     private final KubernetesClient api = SERVER.client();
     private final KubeconfigBindings bindings = new KubeconfigBindings(api);
@@ -68,8 +71,16 @@ class KubeconfigsApiIT {
     @Test
     void aKubeconfigHasOnlyItsRoleAndOnlyUntilItEnds() throws IOException {
         Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
-        kubectl.apply(Templates.render("helm-records.yaml", Map.of()));
-        kubectl.apply(Templates.render("api-service.yaml", Map.of()));
+        kubectl.apply(Templates.render("editor-policies.yaml", Map.of()));
+        kubectl.apply("""
+    apiVersion: networking.k8s.io/v1
+    kind: IngressClass
+    metadata:
+      name: traefik
+      labels: {app.kubernetes.io/managed-by: bowline}
+      annotations: {bowline.io/domain: site.internal}
+    spec: {controller: traefik.io/ingress-controller}
+    """);
         Files.writeString(
                 directory.resolve("removed-nodes.conf"),
                 Files.readString(SERVER.kubeconfig()).replace(":16443", ":1/access-was-revoked"));
@@ -81,6 +92,8 @@ class KubeconfigsApiIT {
         checkViewer();
         checkNamespaceAdmin();
         checkApiService();
+        checkPriorityClasses();
+        checkIngresses();
         checkRevocation();
     }
 
@@ -131,12 +144,21 @@ class KubeconfigsApiIT {
                         .build())
                 .create();
         for (String namespace : List.of(shop, "kube-system")) {
-api.resource(new RoleBindingBuilder().withNewMetadata().withNamespace(namespace).withName("operator").endMetadata()
-.withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", "edit")
-.addNewSubject("", "ServiceAccount", "local", null).addNewSubject("", "ServiceAccount", "operator", shop).build()).create();
-}
-assertThat(bindings.prepareNamespaces(grant("edit", shop))).satisfiesExactly(
-warning -> assertThat(warning).contains("cluster-admin"), warning -> assertThat(warning).contains("edit", "kube-system"));
+            api.resource(new RoleBindingBuilder()
+                            .withNewMetadata()
+                            .withNamespace(namespace)
+                            .withName("operator")
+                            .endMetadata()
+                            .withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", "edit")
+                            .addNewSubject("", "ServiceAccount", "local", null)
+                            .addNewSubject("", "ServiceAccount", "operator", shop)
+                            .build())
+                    .create();
+        }
+        assertThat(bindings.prepareNamespaces(grant("edit", shop)))
+                .satisfiesExactly(
+                        warning -> assertThat(warning).contains("cluster-admin"),
+                        warning -> assertThat(warning).contains("edit", "kube-system"));
 
         new PodSecurity(api).enforce(shop, PodSecurity.PRIVILEGED);
         reconcile(site.list());
@@ -176,6 +198,59 @@ warning -> assertThat(warning).contains("cluster-admin"), warning -> assertThat(
         // An administrator can delete the Service, and the API server can recreate it.
         assertThat(api.resource(changed).delete()).hasSize(1);
         await().atMost(Duration.ofSeconds(30)).until(() -> api.resource(changed).get() != null);
+    }
+
+    private void checkPriorityClasses() throws IOException {
+        String shop = SERVER.newNamespace();
+        Pod critical = pod(shop, false);
+        critical.getSpec().setPriorityClassName("system-node-critical");
+        api.resource(critical).create();
+        assertThatThrownBy(() -> issue(grant("edit", shop))).isInstanceOf(RefusedException.class);
+
+        new PodSecurity(api).enforce(shop, PodSecurity.BASELINE);
+        awaitStatus(403, () -> api.resource(critical).dryRun().create());
+    }
+
+    private void checkIngresses() throws IOException {
+        String shop = SERVER.newNamespace();
+        var editor = connect(issue(grant("edit", shop)), null)
+                .network()
+                .v1()
+                .ingresses()
+                .inNamespace(shop);
+        String rule = "{host: '%s', http: {paths: [{path: /a, pathType: Prefix, backend: " + BACKEND + "}]}}";
+        String own = rule.formatted(shop + ".site.internal");
+        String priority = "traefik.ingress.kubernetes.io/router.priority: '-2'";
+        Ingress allowed = ingress("a: b", "rules: [" + own + ", " + own.replace(shop, "api." + shop) + "]");
+        awaitStatus(200, () -> editor.resource(allowed).dryRun().create());
+        for (Ingress denied : List.of(
+                ingress("", "rules: [" + own.replace(shop, "my" + shop) + "]"),
+                ingress("", "rules: [" + own.replace(shop, shop + ".bank") + "]"),
+                ingress("", "rules: [" + own.replace(shop, "*." + shop) + "]"),
+                ingress("", "rules: [" + own.replace("/a", "/a`") + "]"),
+                ingress("", "rules: [" + rule.formatted("") + "]"),
+                ingress("", "defaultBackend: " + BACKEND),
+                ingress(priority, "rules: [" + own + "]"))) {
+            awaitStatus(403, () -> editor.resource(denied).dryRun().create());
+        }
+
+        String given = "defaultBackend: %s, rules: [%s, %s]"
+                .formatted(BACKEND, rule.formatted("given.example"), rule.formatted(""));
+        api.resource(ingress(priority, given)).inNamespace(shop).create();
+        awaitStatus(
+                200,
+                () -> editor.resource(ingress(priority, given.replaceFirst("/a", "/b")))
+                        .update());
+        awaitStatus(
+                403,
+                () -> editor.resource(ingress(priority, given.replace("/a", "/b")))
+                        .update());
+        awaitStatus(403, () -> editor.resource(ingress("", given)).update());
+    }
+
+    private Ingress ingress(String annotations, String spec) {
+        String yaml = "metadata: {name: web, annotations: {%s}}\nspec: {%s}".formatted(annotations, spec);
+        return api.getKubernetesSerialization().unmarshal(yaml, Ingress.class);
     }
 
     private void checkRevocation() throws IOException {

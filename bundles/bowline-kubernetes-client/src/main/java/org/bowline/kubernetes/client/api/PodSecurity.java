@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -36,16 +38,28 @@ public record PodSecurity(KubernetesClient api) {
         return namespace.startsWith("kube-");
     }
 
+    /**
+     * Returns whether Bowline's admission policy denies a priority class in {@linkplain #isConfined confined}
+     * namespaces.
+     */
+    public static boolean isSystemPriority(String priorityClass) {
+        return priorityClass.startsWith("system-");
+    }
+
     /** Sets the level of a namespace, which is created if it is missing. Running pods are not affected. */
     public void enforce(String namespace, String level) throws IOException {
         apply(namespace, level, "");
     }
 
-    /**
-     * Returns the server's warnings about the pods of a namespace that could not be recreated if it enforced baseline.
-     */
+    /** Returns warnings about the pods of a namespace that could not be recreated if it enforced baseline. */
     public List<String> podsAboveBaseline(String namespace) throws IOException {
-        return apply(namespace, BASELINE, "&dryRun=All");
+        List<String> warnings = new ArrayList<>(apply(namespace, BASELINE, "&dryRun=All"));
+        ApiCalls.forEach(api.pods().inNamespace(namespace), pod -> {
+            if (isSystemPriority(Objects.requireNonNullElse(pod.getSpec().getPriorityClassName(), ""))) {
+                warnings.add(pod.getMetadata().getName() + " has a system priority class");
+            }
+        });
+        return warnings;
     }
 
     /** fabric8's typed requests do not return the warnings. */
