@@ -47,6 +47,9 @@ public final class Helm {
      */
     private static final String APPLY = "--server-side=true --force-conflicts --wait=legacy --wait-for-jobs";
 
+    /** Helm would parse an OpenAPI document for each object, only to find that the API server validates it. */
+    private static final String NO_OPENAPI = "--disable-openapi-validation";
+
     private static final String TEMPLATE = "template --is-upgrade=";
     private static final String REPLACE = APPLY + " --history-max=" + MAX_HISTORY;
 
@@ -203,7 +206,7 @@ public final class Helm {
         try {
             Path chart = Files.write(work.resolve("chart.tgz"), input.chart());
             ProcessBuilder helm = command(arguments, input.release(), work);
-            helm.command().addAll(List.of(input.release().name(), chart.toString(), "--values=-"));
+            helm.command().addAll(List.of(input.release().name(), chart.toString(), "--values=-", NO_OPENAPI));
             // Jackson's byte output escapes surrogate pairs, which Helm's YAML parser rejects.
             byte[] values = input.values().unmasked().toString().getBytes(StandardCharsets.UTF_8);
             if (input.digests().isEmpty() && guard == null) {
