@@ -100,6 +100,10 @@ class DefinitionsApiIT extends ModuleFixture {
         assertThat(removal.warnings()).anyMatch(text -> text.contains("keeps") && text.contains("v1.spec.colour"));
         assertThat(definitionChanges(removal)).isEmpty();
 
+        // Helm would wait for the garbage collector, which discovers new kinds only every 30 s.
+        api.genericKubernetesResources(apiGroup() + "/v1", "Queue")
+                .inNamespace(shop.namespace())
+                .delete();
         complete(uninstall());
         complete(install(""));
         assertThat(liveDefinition()).contains("colour");
