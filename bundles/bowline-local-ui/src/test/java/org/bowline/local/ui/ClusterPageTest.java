@@ -256,6 +256,22 @@ class ClusterPageTest extends PageTest {
     }
 
     @Test
+    void theStepsAfterATheftStayHiddenUntilTheNextTheft() throws Exception {
+        agent.state.set("cluster");
+        edit("/cluster", cluster -> cluster.putArray("afterTheft").add("Disconnect edge-8"));
+        browser.open("/cluster");
+
+        browser.press("Hide in this browser");
+        browser.open("/cluster");
+        browser.see("Add nodes");
+        assertThat(browser.has("Hide in this browser")).isFalse();
+
+        edit("/cluster", cluster -> cluster.putArray("afterTheft").add("Disconnect edge-8, edge-9"));
+        browser.open("/cluster");
+        browser.see("After the theft", "edge-9");
+    }
+
+    @Test
     void theWizardPreselectsKubernetesAndSendsItsParameters() throws Exception {
         agent.state.set("cluster-none");
         edit("/providers/1", provider -> provider.put("driver", "kubernetes").set("parameters", PARAMETERS));
