@@ -86,6 +86,7 @@ final class EventList {
                 .map(MicroTime::getTime)
                 .or(() -> Optional.ofNullable(event.getLastTimestamp()))
                 .or(() -> Optional.ofNullable(event.getEventTime()).map(MicroTime::getTime))
+                .filter(text -> text.matches("\\d{4}-.*")) // the server also stores years that RFC 3339 does not allow
                 .orElse(event.getMetadata().getCreationTimestamp()));
     }
 }

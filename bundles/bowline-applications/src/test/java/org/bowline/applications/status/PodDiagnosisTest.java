@@ -71,6 +71,17 @@ class PodDiagnosisTest {
         assertThat(list.newestFirst()).extracting(ApplicationEvent::count).containsExactly(7, 2);
     }
 
+    @Test
+    void anEventWithAnImpossibleTimeIsListedAtItsCreation() {
+        Event odd = event("db", "lastTimestamp: '10000-01-01T22:59:59Z'");
+        odd.getMetadata().setCreationTimestamp(Instant.EPOCH.toString());
+        EventList list = new EventList(SHOP, Set.of("db"), new Redactor(List.of()));
+
+        list.add(odd);
+
+        assertThat(list.newestFirst()).extracting(ApplicationEvent::time).containsExactly(Instant.EPOCH);
+    }
+
     private static Event event(String pod, String fields) {
         return object(
                 Event.class, "{metadata: {namespace: default}, involvedObject: {name: %s}, %s}".formatted(pod, fields));

@@ -209,7 +209,7 @@ record ClaimSwitch(
     private boolean release(PersistentVolumeClaim old) throws IOException {
         if (!old.isMarkedForDeletion()) {
             old.addFinalizer(FINALIZER); // keeps the name taken, so that no pod can start
-            boolean blocked = write(() -> api.resource(old).update()) && delete(old, null);
+            boolean blocked = update(old) && delete(old, null);
             if (!blocked) {
                 return false;
             }
@@ -261,7 +261,18 @@ record ClaimSwitch(
 
     private void removeFinalizer(PersistentVolumeClaim claim) throws IOException {
         claim.removeFinalizer(FINALIZER);
-        write(() -> api.resource(claim).update());
+        update(claim);
+    }
+
+    /** The server keeps the omitted parts. Others write them, and can make them invalid for an update. */
+    private boolean update(PersistentVolumeClaim claim) throws IOException {
+        PersistentVolumeClaim own = claim.edit()
+                .withStatus(null)
+                .editMetadata()
+                .withManagedFields(List.of())
+                .endMetadata()
+                .build();
+        return write(() -> api.resource(own).update());
     }
 
     private void createClaim() throws IOException {

@@ -288,4 +288,15 @@ class ReplacementsApiIT extends VolumeScenario {
         powerOff(b);
         awaitRebinding(original);
     }
+
+    @Test
+    void aTimeThatTheServerCannotParseDoesNotBlockTheClaim() throws IOException {
+        String status =
+                "{'status':{'conditions':[{'type':'Odd','status':'True','lastTransitionTime':'9999-12-31T23:59:59-23:00'}]}}";
+        claim().subresource("status").patch(status.replace('\'', '"'));
+
+        start(Job.Type.MOVE, "c");
+
+        assertThat(finish()).isEmpty();
+    }
 }

@@ -138,11 +138,14 @@ public final class KeyCleanup {
         Attempts.runAll(steps);
     }
 
-    /** The API server stores a Secret again, even without a change, if it was encrypted with an earlier key. */
+    /**
+     * The API server stores a Secret again, even without a change, if it was encrypted with an earlier key. It keeps
+     * the managed fields that the patches omit, where an editor can put a time that would fail them.
+     */
     private static void rewrite(String id, String namespace, String name, KubernetesClient api) throws IOException {
         Resource<Secret> resource = api.secrets().inNamespace(namespace).withName(name);
         try {
-            Secret secret = ApiCalls.get(() -> resource.patch(MERGE, "{}"));
+            Secret secret = ApiCalls.get(() -> resource.patch(MERGE, "{\"metadata\":{\"managedFields\":null}}"));
             if (!TOKEN_TYPE.equals(secret.getType())
                     || id.equals(secret.getMetadata().getAnnotations().get(KEYS))) {
                 return;
@@ -156,7 +159,8 @@ public final class KeyCleanup {
             }
             // kube-controller-manager replaces a missing token.
             String patch =
-                    "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"data\":{\"token\":null}}".formatted(KEYS, id);
+                    "{\"metadata\":{\"managedFields\":null,\"annotations\":{\"%s\":\"%s\"}},\"data\":{\"token\":null}}"
+                            .formatted(KEYS, id);
             ApiCalls.run(() -> resource.patch(MERGE, patch));
         } catch (IOException e) {
             if (ApiCalls.status(e) != HttpURLConnection.HTTP_NOT_FOUND) {

@@ -178,25 +178,33 @@ spec:
   policyName: kubelets.bowline.io
   validationActions: [Deny]
 ---
-# Keeps a page of pods or claims small enough for the agents. The managed fields grow with the spec and the annotations.
+# Keeps what kubelets report small enough for the agents, and readable. The managed fields grow with the rest of the object.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: kubelet-reports.bowline.io}
 spec:
   matchConstraints:
     resourceRules:
-      - {apiGroups: [""], apiVersions: [v1], operations: [UPDATE], resources: [pods/status, persistentvolumeclaims/status]}
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [CREATE, UPDATE]
+        resources: [nodes, nodes/status, pods/status, persistentvolumeclaims/status]
   matchConditions:
     - {name: host, expression: "request.userInfo.groups.exists(group, group.startsWith('bowline:host:'))"}
   validations:
     - expression: >-
-        object.metadata.?annotations == oldObject.metadata.?annotations
-          && object.metadata.?finalizers == oldObject.metadata.?finalizers
+        request.kind.kind == 'Node' || (object.metadata.?annotations == oldObject.metadata.?annotations
+          && object.metadata.?finalizers == oldObject.metadata.?finalizers)
       message: A kubelet cannot change the annotations or finalizers of a pod or a claim.
     - expression: >-
-        size(bytes('%s'.format([object])))
-          <= 131072 + 4 * size(bytes('%s%s'.format([object.spec, object.metadata.?annotations.orValue({})])))
+        size(bytes('%s'.format([object]))) <= 131072 + 4 * size(bytes('%s%s%s'.format(
+          [object.?spec.orValue({}), object.metadata.?labels.orValue({}), object.metadata.?annotations.orValue({})])))
       message: A kubelet cannot report a status of this size.
+    # The API server stores such a time, but then cannot parse it in any patch of the object.
+    - expression: >-
+        !'%s%s%s'.format([object.?status.orValue({}), object.?spec.?taints.orValue([]), object.metadata.?managedFields.orValue([])])
+          .matches('[" ][-0-9][0-9]{4,}-..-..T')
+      message: A kubelet cannot report a time outside the years 0 to 9999.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

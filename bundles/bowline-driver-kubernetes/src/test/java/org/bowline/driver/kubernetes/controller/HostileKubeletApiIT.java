@@ -93,7 +93,7 @@ class HostileKubeletApiIT {
     }
 
     @Test
-    void aKubeletCannotFillTheAgentsCache() throws IOException {
+    void aKubeletCannotMakeItsObjectsUnusable() throws IOException {
         installPolicies();
         api.resource(node).create();
         api.resource(new PodBuilder()
@@ -124,12 +124,21 @@ class HostileKubeletApiIT {
                 .contains("A kubelet");
         assertThat(patchStatus("pod/web", "{'status':{'conditions':[{'type':'Ready','status':'True'}]}}"))
                 .contains("patched");
-        String volumes = repeat(110_000, "'%d'");
-        assertThat(patchStatus(self, "{'status':{'allocatable':{'pods':'110'},'volumesInUse':[" + volumes + "]}}"))
+        for (String object : List.of(self, "pod/web")) {
+            for (String time : List.of("9999-12-31T23:59:59-23:00", "0000-01-01T00:00:00+23:00")) {
+                assertThat(patchStatus(
+                                object,
+                                "{'status':{'conditions':[{'type':'Odd','status':'True','lastTransitionTime':'" + time
+                                        + "'}]}}"))
+                        .contains("A kubelet cannot report a time");
+            }
+        }
+        assertThat(patchStatus(self, "{'status':{'allocatable':{'pods':'110','" + "x".repeat(51_000) + "':'1'}}}"))
                 .contains("patched");
 
-        SERVER.awaitState(state -> state.nodes().all().stream()
-                .anyMatch(cached -> !cached.getStatus().getVolumesInUse().isEmpty()));
+        assertThat(api.nodes().list().getItems()).hasSize(1);
+        assertThat(SERVER.state().nodes().all().get(0).getStatus().getAllocatable())
+                .containsOnlyKeys("pods");
     }
 
     private static String repeat(int times, String template) {

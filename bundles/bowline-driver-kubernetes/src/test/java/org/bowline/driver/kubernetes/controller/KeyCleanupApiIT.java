@@ -79,6 +79,24 @@ class KeyCleanupApiIT {
     }
 
     @Test
+    void aTimeThatTheServerCannotParseDoesNotStopTheCleanup() throws IOException {
+        Secret odd = create(Secret.class, """
+                metadata:
+                  name: odd
+                  namespace: %s
+                  managedFields:
+                    - {manager: m, operation: Update, apiVersion: v1, time: "9999-12-31T23:59:59-23:00",
+                       fieldsType: FieldsV1, fieldsV1: {"f:data": {"f:z": {}}}}
+                stringData: {a: b}""".formatted(namespace));
+        publishCa(keys.ca().pem());
+        assertThatThrownBy(() -> api.resource(odd).patch("{}")).hasMessageContaining("10000-01-01");
+
+        clean(List.of());
+
+        assertThat(api.resource(odd).get()).isEqualTo(odd);
+    }
+
+    @Test
     void systemPodsAreReplacedOnceTheNewCaIsPublished() throws IOException {
         DaemonSet dns = create(DaemonSet.class, """
     metadata: {name: coredns, namespace: kube-system}
