@@ -1,9 +1,7 @@
 package org.bowline.kubernetes.client.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
@@ -19,15 +17,6 @@ import java.io.InputStream;
 final class CacheSerialization extends KubernetesSerialization {
     private static final int MAX_TOKENS = 100_000; // per page or event; an ordinary pod has a few hundred
 
-    /** Accepts whatever the API server stores, and does not keep field names, which a kubelet can choose. */
-    private static final JsonFactory PARSERS = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .maxNestingDepth(Integer.MAX_VALUE)
-                    .build())
-            .build();
-
     private final ObjectMapper mapper;
     private final CacheBudget budget;
 
@@ -40,8 +29,8 @@ final class CacheSerialization extends KubernetesSerialization {
     /** All other overloads call this one. */
     @Override
     public <T> T unmarshal(InputStream json, TypeReference<T> type) {
-        try (JsonParser parser = PARSERS.createParser(json);
-                TokenBuffer kept = new TokenBuffer(mapper, false)) {
+        try (JsonParser parser = mapper.createParser(json);
+                TokenBuffer kept = new TokenBuffer(parser)) {
             copyCachedFields(parser, kept);
             return mapper.readValue(kept.asParser(), type);
         } catch (IOException e) {

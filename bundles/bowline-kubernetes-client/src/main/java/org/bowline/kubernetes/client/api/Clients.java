@@ -2,6 +2,8 @@ package org.bowline.kubernetes.client.api;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;
@@ -94,8 +96,15 @@ public final class Clients {
         return String.valueOf(request.uri().getQuery()).contains("watch=true");
     }
 
-    private static ObjectMapper newMapper() {
-        ObjectMapper mapper = new ObjectMapper();
+    /** The parser accepts whatever the API server stores, and does not keep field names, which a kubelet can choose. */
+    static ObjectMapper newMapper() {
+        ObjectMapper mapper = new ObjectMapper(JsonFactory.builder()
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNameLength(Integer.MAX_VALUE)
+                        .maxNestingDepth(Integer.MAX_VALUE)
+                        .build())
+                .build());
         // Go writes some empty lists as null.
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         return mapper;

@@ -2,8 +2,8 @@ package org.bowline.kubernetes.client.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class StatusLimitTest {
     private final CacheBudget budget = new CacheBudget(new KubernetesSerialization());
-    private final CacheSerialization serialization = new CacheSerialization(new ObjectMapper(), budget);
+    private final CacheSerialization serialization = new CacheSerialization(Clients.newMapper(), budget);
 
     private static String repeat(int times, String template) {
         return IntStream.range(0, times).mapToObj(template::formatted).collect(Collectors.joining(","));
@@ -57,6 +57,11 @@ class StatusLimitTest {
 
         assertThat(budget.sizeOf(node)).isLessThan(100_000);
         assertThat(budget.overflow()).isEmpty();
+        String live = "{\"managedFields\":[{\"fieldsV1\":" + nested.replace('\'', '"') + "}]}";
+        assertThat(new KubernetesSerialization(Clients.newMapper(), false)
+                        .unmarshal(live, ObjectMeta.class)
+                        .getManagedFields())
+                .hasSize(1);
     }
 
     /** A snapshot pauses the containers that the status lists. */
