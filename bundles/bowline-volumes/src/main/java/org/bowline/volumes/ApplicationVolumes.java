@@ -110,7 +110,7 @@ public final class ApplicationVolumes implements Volumes {
                 source.volume(),
                 source.claim(),
                 source.host(),
-                view.name(source.host()),
+                reader.stolenNames().getOrDefault(source.host(), view.name(source.host())),
                 view.member(source.host()).isPresent(),
                 Optional.ofNullable(volume.bytes()),
                 volume.created(),

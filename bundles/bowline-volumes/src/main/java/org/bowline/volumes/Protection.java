@@ -305,6 +305,12 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
     private String howToRecover() {
         String claim = volume.source().claim();
 
+        if (cluster.stolen().containsKey(volume.source().host())) {
+            return newestWithCopies(1).isEmpty()
+                    ? "Start a host that has a copy, or start without the data with volume:reset " + claim + "."
+                    : "Check on the Cluster page whether the volume is being restored. If not, run volume:restore "
+                            + claim + ".";
+        }
         if (cluster.copies().isReachable(volume.source().host())) {
             return "Add the host to the cluster again, or run volume:move " + claim + ".";
         }

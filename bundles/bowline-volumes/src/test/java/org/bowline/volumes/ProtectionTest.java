@@ -91,6 +91,16 @@ class ProtectionTest {
     }
 
     @Test
+    void aStolenHostIsNamedAndIsNotExpectedBack() {
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.lost.add(A);
+        cluster.stolen.put(A, "a (stolen)");
+
+        assertThat(problem().detail()).contains("a (stolen)");
+        assertThat(problem().fix()).contains("volume:restore").doesNotContain("Bring");
+    }
+
+    @Test
     void aRecentLocalSnapshotDoesNotHideAnOldCopy() {
         cluster.add(SCHEDULED, 40, A, B, C);
         cluster.add(SCHEDULED, 1, A);

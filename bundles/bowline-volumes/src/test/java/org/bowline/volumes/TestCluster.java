@@ -44,6 +44,7 @@ public final class TestCluster {
     public final Set<HostId> keyHolders = new HashSet<>(nodes);
     public final Set<HostId> rebooting = new HashSet<>();
     public final Set<HostId> agentDown = new HashSet<>();
+    public final Map<HostId, String> stolen = new HashMap<>();
     public final Set<HostId> leaving = new HashSet<>();
     public final Set<HostId> full = new HashSet<>();
     public final Set<HostId> withoutWorkloads = new HashSet<>();
@@ -136,10 +137,12 @@ public final class TestCluster {
                 excluded,
                 autoRestore,
                 Duration.ZERO);
+        names.keySet().removeAll(stolen.keySet());
         return new ClusterVolumes(
                 all,
                 leaving,
                 names,
+                stolen,
                 new VolumeIndex(volumes),
                 new SnapshotIndex(snapshots),
                 new Copies(

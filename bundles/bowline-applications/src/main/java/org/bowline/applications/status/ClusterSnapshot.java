@@ -75,7 +75,9 @@ record ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volu
             return Optional.of(new Cause(
                     Rank.HOST,
                     volume.hostName() + " is not in the cluster" + consequence,
-                    "Add the host to the cluster again, or restore the volume on the Volumes page."));
+                    volume.linked()
+                            ? "Add the host to the cluster again, or restore the volume on the Volumes page."
+                            : "Restore the volume on the Volumes page, unless that is already under way."));
         }
         return node.get().lost() ? Optional.of(Cause.hostLost(volume.hostName(), consequence)) : Optional.empty();
     }

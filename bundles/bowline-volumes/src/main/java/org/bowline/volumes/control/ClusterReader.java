@@ -14,6 +14,8 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.PendingRoleRemoval;
+import org.bowline.api.cluster.StolenHost;
+import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;
@@ -47,6 +49,7 @@ public final class ClusterReader {
     private final SnapshotCatalog catalog;
     private final Slice<Cluster> clusters;
     private final Slice<PendingRoleRemoval> departures;
+    private final Slice<StolenHost> thefts;
     private final ClaimRecords records;
     private final VolumeInventories inventories;
     private final AtomicReference<@Nullable Indexed> withClaims = new AtomicReference<>();
@@ -77,6 +80,7 @@ public final class ClusterReader {
         this.inventories = inventories;
         clusters = group.slice(Cluster.SLICE, Cluster.class);
         departures = group.slice(PendingRoleRemoval.SLICE, PendingRoleRemoval.class);
+        thefts = group.slice(StolenHost.SLICE, StolenHost.class);
     }
 
     /** Returns whether any claim has had a volume. Works on any host. */
@@ -169,6 +173,7 @@ public final class ClusterReader {
                 all.nodes(),
                 all.leaving(),
                 all.names(),
+                all.stolen(),
                 all.volumes(),
                 all.snapshots(),
                 new Copies(stopped, all.copies().keys()),
@@ -192,7 +197,21 @@ public final class ClusterReader {
         Map<HostId, String> names = group.view().members().stream()
                 .collect(Collectors.toMap(Member::id, member -> member.facts().name()));
         return new ClusterVolumes(
-                nodes, leaving(), names, volumes, catalog.index(), catalog.copies(), Policy.read(settings));
+                nodes,
+                leaving(),
+                names,
+                stolenNames(),
+                volumes,
+                catalog.index(),
+                catalog.copies(),
+                Policy.read(settings));
+    }
+
+    /** Returns the {@linkplain ClusterVolumes#stolen names of the stolen hosts}. Works on any host. Does not block. */
+    public Map<HostId, String> stolenNames() {
+        return thefts.all().values().stream()
+                .map(Entry::value)
+                .collect(Collectors.toMap(StolenHost::host, host -> host.name() + " (stolen)"));
     }
 
     /** Registers a listener, which must not block. It is also called when nothing relevant has changed. */

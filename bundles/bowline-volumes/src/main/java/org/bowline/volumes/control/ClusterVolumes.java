@@ -28,18 +28,20 @@ import org.bowline.volumes.state.SnapshotRefusals;
  *
  * @param leaving the nodes that are being removed
  * @param names the names of the group's hosts
+ * @param stolen the display names of the hosts that were unlinked as stolen
  */
 public record ClusterVolumes(
         List<Node> nodes,
         Set<HostId> leaving,
         Map<HostId, String> names,
+        Map<HostId, String> stolen,
         VolumeIndex volumes,
         SnapshotIndex snapshots,
         Copies copies,
         Policy policy) {
-    /** Returns the name of a host, or its id if it has left the group. */
+    /** Returns the name of a host, or its id if the group no longer knows it. */
     public String name(HostId host) {
-        return names.getOrDefault(host, host.value());
+        return names.getOrDefault(host, stolen.getOrDefault(host, host.value()));
     }
 
     /** Returns the volumes in use, except for those of excluded namespaces. */
@@ -99,13 +101,13 @@ public record ClusterVolumes(
     }
 
     public ClusterVolumes with(SnapshotIndex newer) {
-        return new ClusterVolumes(nodes, leaving, names, volumes, newer, copies, policy);
+        return new ClusterVolumes(nodes, leaving, names, stolen, volumes, newer, copies, policy);
     }
 
     ClusterVolumes withLeaving(Set<HostId> hosts) {
         Set<HostId> all = new HashSet<>(leaving);
         all.addAll(hosts);
-        return new ClusterVolumes(nodes, all, names, volumes, snapshots, copies, policy);
+        return new ClusterVolumes(nodes, all, names, stolen, volumes, snapshots, copies, policy);
     }
 
     boolean servesApi(HostId host) {

@@ -302,6 +302,11 @@ public final class StatusRules {
     }
 
     private Reason detached(String claim, HostId host) {
+        if (hosts.group().member(host).isEmpty()) {
+            return new Reason(
+                    "The data of " + claim + " is on a host that is no longer linked",
+                    "Use volume:restore, unless that is already under way. To start with an empty volume instead, use volume:reset.");
+        }
         return new Reason(
                 "The data of %s is on %s, which is not in the cluster"
                         .formatted(claim, hosts.group().name(host)),
