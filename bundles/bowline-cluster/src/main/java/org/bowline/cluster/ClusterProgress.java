@@ -223,11 +223,12 @@ final class ClusterProgress {
         boolean forming =
                 cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
         boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
+        boolean theft = !verb.equals(DELETE) && !since.equals(created) && !afterTheft.equals(earlierTheft);
         Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(
                 id,
                 "cluster",
-                verb + " cluster " + name,
+                (theft ? "Remove a stolen host from" : verb) + " cluster " + name,
                 ended.isPresent() ? outcome : Status.IN_PROGRESS,
                 since,
                 ended,

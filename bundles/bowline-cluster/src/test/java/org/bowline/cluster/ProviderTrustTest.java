@@ -141,7 +141,8 @@ class ProviderTrustTest extends FiveHosts {
                 Approval.accepting(TrustRule.UNSIGNED));
         assertThat(plan(new ClusterChange.Restart(b.id())).refused()).isEmpty();
         Plan addition = plan(new ClusterChange.Add(fleet.roles("", "c")));
-        assertThat(PlanLines.of(addition, "")).contains("Signature: Not signed", "Uploaded by: " + ADMIN.name());
+        assertThat(PlanLines.of(addition, a.view().cluster().orElseThrow().provider()))
+                .contains("Signature: Not signed", "Uploaded by: " + ADMIN.name());
         assertThat(addition.consents()).isEmpty();
         assertThat(addition.refused()).isEmpty();
         a.clusters().change(new ClusterChange.Upgrade(upload(signed(2), OPERATOR), false), ADMIN);

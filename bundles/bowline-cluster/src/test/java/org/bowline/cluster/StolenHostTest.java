@@ -57,7 +57,8 @@ class StolenHostTest extends RotationScenario {
         awaitCompletion(c);
         assertThat(c.group.view().voters()).containsExactlyInAnyOrder(b.id(), c.id(), e.id());
         assertThat(a.driver.secrets).containsExactly(first);
-        assertThat(operation(c).steps().toString()).contains("Disconnect a");
+        assertThat(operation(c).steps().toString()).contains("Disconnect a", "remove the old one");
+        assertThat(operation(c).title()).startsWith("Remove a stolen host");
     }
 
     @Test

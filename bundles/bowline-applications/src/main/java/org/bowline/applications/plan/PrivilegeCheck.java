@@ -128,8 +128,7 @@ final class PrivilegeCheck {
         findings.consent(
                 CONSENT,
                 "The namespace " + namespace
-                        + " will allow privileged pods, also for its other applications and for any workloads, bindings"
-                        + " and service account tokens that its former editors have left");
+                        + " will allow privileged pods, also for anything else that runs there, and for anyone who has kept access to it");
     }
 
     /** Removing their bindings would not be enough, because an editor can create other credentials beforehand. */

@@ -67,8 +67,8 @@ record DeparturePlanner(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         return new Result(
                 stolen.rotated() ? next.withRotation(next.rotation().request()) : next,
                 Plan.titled("")
-                        .include(keys.theft(cluster, stolen))
                         .include(data.plan())
+                        .include(keys.theft(cluster, stolen))
                         .build(),
                 Optional.of(stolen));
     }

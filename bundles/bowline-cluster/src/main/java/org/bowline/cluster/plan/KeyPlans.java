@@ -114,7 +114,7 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
         cannotUnlink(stolen).ifPresent(reason -> plan.missing(stolen.name(), reason));
         plan.change(
                 stolen.name(),
-                "is unlinked immediately without being contacted, and can never be linked again with its key");
+                "is unlinked immediately without being contacted, and can never be linked again with its key. You cannot cancel this");
         plan.change("All join tokens", "are revoked");
         Optional<Plan> keys = driverPlan(cluster);
         if (keys.isPresent()) {
@@ -178,6 +178,11 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
         if (!stolen.stream().allMatch(StolenHost::rotated)) {
             steps.add(
                     "Delete the cluster and create it again. Its driver cannot rotate keys, so the stolen cluster secret stays valid");
+        } else {
+            steps.add(
+                    "After the key rotation, import the site's new CA on your computers, and remove the old one there");
+            steps.add(
+                    "After the key rotation, create new kubeconfigs, and restart the pods that use the Kubernetes API");
         }
         steps.addAll(List.of(
                 "Change the passwords, tokens and keys of your applications, including those in Kubernetes Secrets. Treat their data as disclosed",

@@ -118,11 +118,13 @@ public final class ProviderTrust {
         try {
             CatalogItem item = item(content);
             Verification signature = inspect(content).verify(rule(item).publishers());
-            return Plan.titled(plan.title())
+            Plan.Builder described = Plan.titled(plan.title())
                     .phrase(plan.phrase())
                     .include(plan)
-                    .changes(TrustRule.describe(signature, Optional.of(item.addedBy())))
-                    .build();
+                    .section(title);
+            TrustRule.describe(signature, Optional.of(item.addedBy()))
+                    .forEach(line -> described.change(line.subject(), line.what()));
+            return described.build();
         } catch (IOException e) {
             return plan.withWarnings(List.of("The signature of " + title + " cannot be checked: " + e.getMessage()));
         }

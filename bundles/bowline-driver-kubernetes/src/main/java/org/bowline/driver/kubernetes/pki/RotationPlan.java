@@ -21,17 +21,19 @@ public final class RotationPlan {
                         "Kubernetes components",
                         "restart up to three times, one node at a time",
                         "a few minutes for each node")
+                .change("Pods that use the API", "also trust the old CA until you restart them")
+                .change(
+                        "Service account tokens",
+                        "stop working if you have copied them, or stored them in an immutable Secret")
+                .change("Site backups", "do not contain the new keys. Take a new one afterwards")
                 .stays("Applications keep running. A node that is off gets the new keys when it returns")
                 .stays("Older volume snapshots, etcd snapshots and site backups can still be restored")
-                .warning(
+                .stays(
                         "Bowline cannot change the values in Secrets, such as application passwords, or the certificates that you have installed")
-                .warning(
-                        "A pod that uses the Kubernetes API also trusts the old CA until you restart it. Service account tokens that you have copied, or stored in an immutable Secret, stop working")
                 .warning(
                         "The old keys work until the last step. If someone may use them from your network before then, check the workloads and role bindings afterwards, and rotate again")
                 .warning(
                         "The next snapshot of each volume is a full copy. It fails if the disk budget for snapshots cannot hold the volume twice")
-                .warning("Existing site backups do not contain the new keys. Take a new one afterwards")
                 .build();
     }
 }
