@@ -202,6 +202,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       {scope === 'site' && (
         <Choice
           label="Cluster keys"
+          hint="New keys lock out a thief, but you then need new kubeconfigs and must import the new CA."
           value={keys}
           options={{ new: 'Create new keys', old: 'Keep the keys in the backup' }}
           onPick={setKeys}

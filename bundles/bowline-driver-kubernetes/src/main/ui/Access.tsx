@@ -65,7 +65,10 @@ function Row({ kubeconfig, revoke }: { kubeconfig: Kubeconfig; revoke: () => Pro
   );
   return (
     <tr>
-      <th scope="row">{name}</th>
+      <th scope="row">
+        {name}
+        <span class="cell-why">{kubeconfig.id}</span>
+      </th>
       <td data-label="Access">
         {role} in {namespaces.join(', ') || 'all namespaces'}
         {warnings.length > 0 && <p class="hint">{warnings.join(' ')}</p>}

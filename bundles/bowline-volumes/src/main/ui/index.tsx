@@ -151,7 +151,7 @@ function VolumeRow({ page, volume }: { page: Page; volume: Volume }) {
         {volume.capacity > 0 && <span class="cell-why">of {bytes(volume.capacity)}</span>}
       </td>
       <td data-label="State">
-        <Chip tone={volume.note ? 'calm' : tone} text={text} />
+        <Chip tone={volume.note && state !== 'degraded' ? 'calm' : tone} text={text} />
         {why && <span class="cell-why">{sentence(why)}</span>}
       </td>
       <td data-label="Newest copy">

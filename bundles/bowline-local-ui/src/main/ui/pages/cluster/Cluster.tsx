@@ -53,7 +53,7 @@ function AfterTheft({ cluster }: { cluster: Running }) {
     <section class="card" aria-labelledby="theft-title">
       <h2 id="theft-title">After the theft</h2>
       <p class="hint">Bowline cannot take these steps for you, and does not know whether you have taken them.</p>
-      <ul>
+      <ul class="manual-steps">
         {steps.map((step) => (
           <li key={step}>{step}.</li>
         ))}

@@ -18,6 +18,7 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
   const bad = stopped || Boolean(cluster.degraded);
   const changing = cluster.state !== 'running' && !stopped;
   const running = cluster.nodes.filter((node) => node.state === 'running').length;
+  const rotating = cluster.nodes.filter((node) => node.state === 'rotating').length;
   const done = cluster.nodes.filter((node) => node.state === 'running' && !node.outdated).length;
   const close = () => select(null);
   return (
@@ -37,10 +38,10 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
         ))}
         <p class="hint">
           Created {since(cluster.since)}
-          {cluster.state !== 'deleting' && ` on ${nameOf(state, cluster.by)}`} · {running} of{' '}
-          {cluster.nodes.length} nodes running
+          {cluster.state !== 'deleting' && ` on ${nameOf(state, cluster.by)}`} · {rotating || running} of{' '}
+          {cluster.nodes.length} nodes {rotating ? 'rotating keys' : 'running'}
         </p>
-        {changing && (
+        {changing && rotating === 0 && (
           <Bar
             percent={Math.round((100 * done) / Math.max(1, cluster.nodes.length))}
             label="Running nodes"
