@@ -1,13 +1,13 @@
 package org.bowline.itests.kubernetes;
 
-import java.nio.file.Path;
-import org.bowline.base.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Site;
@@ -28,7 +28,7 @@ class StolenHostLongIT extends ApplicationScenario {
     private StolenHostKey hostKey;
     private String clusterSecret;
     private String olderSnapshot;
-private String olderMasterKey;
+    private String olderMasterKey;
     private String etcdSnapshot;
 
     @BeforeAll
@@ -45,7 +45,8 @@ private String olderMasterKey;
 
     /** Returns the id of the master key with which a snapshot on the host is encrypted. */
     private String masterKeyOf(String snapshot, Agent holder) throws IOException {
-        String assignment = site.on(holder, "grep -rhF %s %s/data/snapshots/assignments".formatted(snapshot, holder.base()));
+        String assignment =
+                site.on(holder, "grep -rhF %s %s/data/snapshots/assignments".formatted(snapshot, holder.base()));
         return Json.MAPPER.readTree(assignment).findValue("master").asText();
     }
 
@@ -81,7 +82,7 @@ private String olderMasterKey;
         credentials = StolenCredentials.copy(site, stolen);
         hostKey = StolenHostKey.copy(stolen);
         clusterSecret = secretOf(stolen);
-olderMasterKey = masterKeyOf(olderSnapshot, stolen);
+        olderMasterKey = masterKeyOf(olderSnapshot, stolen);
 
         assertThat(hostKey.isAcceptedBy(edge(1))).isTrue();
     }
@@ -119,7 +120,8 @@ olderMasterKey = masterKeyOf(olderSnapshot, stolen);
         assertThat(ClusterCalls.leaders(edge(1))).hasSize(3).contains("edge-4");
         Path stolenKeys = stolen.base().resolve("data/snapshot-keys");
         String newer = snapshot("guestbook");
-        eventually(() -> assertThat(stolenKeys.resolve(masterKeyOf(newer, edge(4)) + ".json")).doesNotExist());
+        eventually(() -> assertThat(stolenKeys.resolve(masterKeyOf(newer, edge(4)) + ".json"))
+                .doesNotExist());
         assertThat(stolenKeys.resolve(olderMasterKey + ".json")).exists();
     }
 
