@@ -21,6 +21,7 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
 
     private static final String QUOTA = "--quota-backend-bytes=";
     private static final long DEFAULT_QUOTA = 2L << 30; // bytes; that of etcd
+    private static final int MAX_PODS = 256; // as in the policy kubelets.bowline.io
     private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)(=.*)?");
 
     /** These hide, move or endanger data, or replace Bowline's flags, while the node can still appear healthy. */
@@ -79,6 +80,11 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
                             .formatted(parameter(component), word));
         }
         String name = flag.group(1);
+        if (word.matches("--max-pods=\\d{1,18}") && Long.parseLong(word.substring(word.indexOf('=') + 1)) > MAX_PODS) {
+            throw new RefusedException(
+                    ClusterConfig.INVALID,
+                    "%s cannot set --max-pods above %d".formatted(parameter(component), MAX_PODS));
+        }
         boolean generated = Templates.source(component + ".args")
                 .lines()
                 .anyMatch(line -> line.equals("--" + name) || line.startsWith("--" + name + "="));

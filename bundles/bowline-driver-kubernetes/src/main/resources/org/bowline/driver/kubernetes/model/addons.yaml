@@ -200,10 +200,11 @@ spec:
         size(bytes('%s'.format([object]))) <= 131072 + 4 * size(bytes('%s%s%s'.format(
           [object.?spec.orValue({}), object.metadata.?labels.orValue({}), object.metadata.?annotations.orValue({})])))
       message: A kubelet cannot report a status of this size.
-    # The API server stores such a time, but then cannot parse it in any patch of the object.
+    # The API server stores such a time, but then cannot parse it in any patch of the object. A message cannot match,
+    # because its quotes are escaped.
     - expression: >-
         !'%s%s%s'.format([object.?status.orValue({}), object.?spec.?taints.orValue([]), object.metadata.?managedFields.orValue([])])
-          .matches('[" ][-0-9][0-9]{4,}-..-..T')
+          .matches('(ime|At|Added)":"[-0-9][0-9]{4,}-')
       message: A kubelet cannot report a time outside the years 0 to 9999.
 ---
 apiVersion: admissionregistration.k8s.io/v1

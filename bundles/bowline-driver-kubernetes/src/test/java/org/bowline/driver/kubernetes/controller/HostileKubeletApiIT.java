@@ -124,6 +124,8 @@ class HostileKubeletApiIT {
                 .contains("A kubelet");
         assertThat(patchStatus("pod/web", "{'status':{'conditions':[{'type':'Ready','status':'True'}]}}"))
                 .contains("patched");
+        assertThat(patchStatus("pod/web", "{'status':{'message':'\\'time\\':\\'56789-03-01T00:00:00Z'}}"))
+                .contains("patched");
         for (String object : List.of(self, "pod/web")) {
             for (String time : List.of("9999-12-31T23:59:59-23:00", "0000-01-01T00:00:00+23:00")) {
                 assertThat(patchStatus(

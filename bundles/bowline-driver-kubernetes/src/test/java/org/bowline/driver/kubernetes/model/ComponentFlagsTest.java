@@ -23,6 +23,7 @@ class ComponentFlagsTest {
     @ParameterizedTest
     @CsvSource({
         "kubelet-flags, --max-pods 200",
+        "kubelet-flags, --max-pods=257",
         "kubelet-flags, -v=2",
         "kubelet-flags, --root_dir=/data",
         "kubelet-flags, --node-ip=192.0.2.9",
