@@ -223,7 +223,10 @@ final class ClusterProgress {
         boolean forming =
                 cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
         boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
-        boolean theft = !verb.equals(DELETE) && !since.equals(created) && !afterTheft.equals(earlierTheft);
+        boolean theft = !verb.equals(DELETE)
+                && !afterTheft.isEmpty()
+                && !since.equals(created)
+                && !afterTheft.equals(earlierTheft);
         Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(
                 id,

@@ -152,7 +152,8 @@ class ProviderTrustTest extends FiveHosts {
     void aNodeCanBeReplacedWhileSignaturesCannotBeChecked() throws IOException {
         run(upload(signed(1), OPERATOR));
         ClusterChange replace = new ClusterChange.Replace(b.id(), c.id());
-        assertThat(PlanLines.of(plan(replace), "")).contains("Signature: Signed by acme");
+        assertThat(PlanLines.of(plan(replace), a.view().cluster().orElseThrow().provider()))
+                .contains("Signature: Signed by acme");
 
         a.trust.unbindSettings(fleet.settings);
 
