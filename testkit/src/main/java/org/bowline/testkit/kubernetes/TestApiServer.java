@@ -40,8 +40,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class TestApiServer implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern KEPT_KEYS = Pattern.compile(
-            "/registry/((apiregistration.k8s.io|flowschemas|prioritylevelconfigurations|priorityclasses|ranges|servicecidrs|masterleases)/.*"
-                    + "|ipaddresses/10.96.0.1"
+            "/registry/((apiregistration.k8s.io|flowschemas|prioritylevelconfigurations|priorityclasses|ranges|servicecidrs|masterleases|ipaddresses)/.*"
                     + "|namespaces/(default|kube-.*)|.*/default/kubernetes|(leases|configmaps)/kube-system/(apiserver-|extension-|kube-).*)");
 
     private final List<String> controllers;

@@ -79,6 +79,7 @@ class HostileKubeletApiIT {
     private void installPolicies() throws IOException {
         Kubectl kubectl = new Kubectl(TestApiServer.program("kubectl"), SERVER.kubeconfig());
         new Addons(kubectl, bundle -> "coredns:1", () -> Set.of(22)).reconcile(cluster.spec(FIRST), ClusterState.of());
+        api.services().inNamespace("kube-system").withName("kube-dns").delete(); // frees its address for the next test
         await().untilAsserted(() ->
                 assertThat(asKubelet("run mirror --image=app --dry-run=server")).contains("cannot create pods"));
     }
