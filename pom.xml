@@ -618,8 +618,9 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
                     <goal>test</goal>
                   </goals>
                   <configuration>
-                    <!-- The modules depend on each other, so Maven tests them one after another. -->
-                    <forkCount>2</forkCount>
+                    <!-- The modules depend on each other, so Maven tests them one after another. Many tests
+                      wait for a timeout or a controller, so there are more forks than cores. -->
+                    <forkCount>4</forkCount>
                     <includes>
                       <include>**/*ApiIT.java</include>
                     </includes>
