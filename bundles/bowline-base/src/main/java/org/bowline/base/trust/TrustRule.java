@@ -86,7 +86,8 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
     /** Returns the part of a plan that names the signer and the uploader, with its consents or its refusal. */
     public Plan assess(Code code) {
         Verification signature = code.signature();
-        Plan.Builder plan = Plan.titled(code.title()).changes(describe(signature, code.uploader()));
+        Plan.Builder plan = Plan.titled(code.title());
+        describe(plan, signature, code.uploader());
         Optional<Reason> refusal = refusal(code.title(), signature);
         if (refusal.isPresent()) {
             return plan.refuse(refusal.get()).build();
@@ -103,11 +104,10 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
         return plan.build();
     }
 
-    /** Returns only the lines that name the signer and the uploader, for code that the site has already accepted. */
-    public static List<Plan.Change> describe(Verification signature, Optional<Actor> uploader) {
-        return List.of(
-                new Plan.Change("Signature", signature.text()),
-                new Plan.Change("Uploaded by", uploader.map(Actor::name).orElse("unknown")));
+    /** Names only the signer and the uploader in the plan's current section, for code that the site has accepted. */
+    public static void describe(Plan.Builder plan, Verification signature, Optional<Actor> uploader) {
+        plan.change("Signature", signature.text());
+        plan.change("Uploaded by", uploader.map(Actor::name).orElse("unknown"));
     }
 
     private void addSignerChanges(Plan.Builder plan, Code code) {

@@ -122,8 +122,7 @@ public final class ProviderTrust {
                     .phrase(plan.phrase())
                     .include(plan)
                     .section(title);
-            TrustRule.describe(signature, Optional.of(item.addedBy()))
-                    .forEach(line -> described.change(line.subject(), line.what()));
+            TrustRule.describe(described, signature, Optional.of(item.addedBy()));
             return described.build();
         } catch (IOException e) {
             return plan.withWarnings(List.of("The signature of " + title + " cannot be checked: " + e.getMessage()));

@@ -48,8 +48,7 @@ record ReleaseTrust(RolloutChecks checks) {
         for (VerifiedRelease release : verified(undone.before().releases().filter(one -> !current.contains(one)))) {
             if (!release.signers().isEmpty()) {
                 plan.section("Release " + release.manifest().orElseThrow().title());
-                TrustRule.describe(publishers(release.signers()).signedBy(keys(release)), uploader(release))
-                        .forEach(change -> plan.change(change.subject(), change.what()));
+                TrustRule.describe(plan, publishers(release.signers()).signedBy(keys(release)), uploader(release));
             }
         }
     }
