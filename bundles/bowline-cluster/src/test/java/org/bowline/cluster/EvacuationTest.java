@@ -238,4 +238,14 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         awaitReason("still moving");
         assertThat(receiver).isEmpty();
     }
+
+    @Test
+    void aDeletionDuringARotationWarnsThatOnlyOneHostWillHaveTheSnapshotKey() throws IOException {
+        a.driver.rotation = Optional.of("Trusting the new keys");
+        a.change(new ClusterChange.RotateKeys());
+
+        assertThat(a.clusters().plan(new ClusterChange.Delete()).warnings())
+                .contains("last snapshot")
+                .anyMatch(warning -> warning.contains("keys are being rotated"));
+    }
 }

@@ -1,6 +1,7 @@
 package org.bowline.cluster.plan;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
@@ -16,6 +17,9 @@ import org.bowline.cluster.host.RoleDrivers;
 /** Asks the {@link ClusterStorage} what a change means for the user data on the nodes. */
 record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
     static final Plan NONE = Plan.titled("").build();
+
+    private static final String ROTATING =
+            "The keys are being rotated, so only this host will have the key of the volumes' last snapshots. Take a site backup first, or wait for the rotation";
 
     /** A driver that is missing, for example during an update, may have storage. */
     private boolean mayHaveStorage(Cluster cluster) {
@@ -37,13 +41,8 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
             return NONE;
         }
         Optional<ClusterStorage> storage = drivers.storage(cluster);
-        Plan.Builder plan =
-                Plan.titled("").include(storage.isPresent() ? storage.get().planDeletion() : unknown());
-        if (cluster.rotation().unfinished()) {
-            plan.warning(
-                    "The keys are being rotated, so only this host will have the key of the volumes' last snapshots. Take a site backup first, or wait for the rotation");
-        }
-        return plan.build();
+        Plan plan = storage.isPresent() ? storage.get().planDeletion() : unknown();
+        return cluster.rotation().unfinished() ? plan.withWarnings(List.of(ROTATING)) : plan;
     }
 
     /** An unreachable host that is merely removed keeps its data, because it may be added again. */
