@@ -31,10 +31,10 @@ import org.bowline.driver.kubernetes.client.ControlPlaneClient.Operation;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.CheckReport.State;
 import org.bowline.driver.kubernetes.model.ClusterHosts;
-import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.StatusRules;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 
 /**
  * One run of {@code cluster:check}. Each node checks its network, and then writes to the volume of a test pod. The
@@ -149,7 +149,7 @@ final class AcceptanceCheck {
                 .addToLabels(LABEL, name)
                 .endMetadata()
                 .withNewSpec()
-                .addToNodeSelector(NodeSpec.HOST_LABEL, node.host().value())
+                .addToNodeSelector(BowlineLabels.HOST, node.host().value())
                 .withRestartPolicy("Never")
                 .withActiveDeadlineSeconds(POD_LIFETIME.toSeconds())
                 .withTerminationGracePeriodSeconds(1L)

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.content.Digest;
 import org.bowline.driver.kubernetes.client.Kubectl;
+import org.bowline.driver.kubernetes.model.ComponentFlags;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.Templates;
@@ -54,6 +55,8 @@ public final class Addons {
                     spec.config().dnsAddress(),
                     "dnsDirectory",
                     NodePaths.DNS.toString(),
+                    "maxPods",
+                    String.valueOf(ComponentFlags.MAX_PODS),
                     "reservedPorts",
                     ports);
             kubectl.apply(Stream.of("addons.yaml", "editor-policies.yaml")

@@ -17,6 +17,7 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.NotReadyException;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.ClusterState;
 
 /**
@@ -49,7 +50,7 @@ final class NodeObjects {
         }
         String host = node.get().host().value();
         Map<String, String> labels = Map.of(
-                ROLE + node.get().role().label(), "", NodeSpec.HOST_LABEL, host, NodeSpec.REGISTRATION_LABEL, host);
+                ROLE + node.get().role().label(), "", BowlineLabels.HOST, host, NodeSpec.REGISTRATION_LABEL, host);
         List<Taint> taints = new ArrayList<>(object.getSpec().getTaints());
         boolean hasTaint = taints.removeIf(taint -> taint.getKey().equals(CONTROL_PLANE));
         boolean needsTaint = !spec.runsWorkloads(node.get());
@@ -80,7 +81,7 @@ final class NodeObjects {
 
     private static boolean isUnknown(NodeSpec spec, Node object) {
         Map<String, String> labels = object.getMetadata().getLabels();
-        return (labels.containsKey(NodeSpec.HOST_LABEL) || labels.containsKey(NodeSpec.REGISTRATION_LABEL))
+        return (labels.containsKey(BowlineLabels.HOST) || labels.containsKey(NodeSpec.REGISTRATION_LABEL))
                 && spec.nodeNamed(object.getMetadata().getName()).isEmpty();
     }
 

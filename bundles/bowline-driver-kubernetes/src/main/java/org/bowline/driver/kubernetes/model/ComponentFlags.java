@@ -19,9 +19,11 @@ import org.bowline.api.cluster.ClusterParameter;
 public record ComponentFlags(Map<String, List<String>> byComponent) {
     public static final ComponentFlags NONE = new ComponentFlags(Map.of());
 
+    /** The highest {@code --max-pods}. An admission policy holds each kubelet to it. */
+    public static final int MAX_PODS = 256;
+
     private static final String QUOTA = "--quota-backend-bytes=";
     private static final long DEFAULT_QUOTA = 2L << 30; // bytes; that of etcd
-    private static final int MAX_PODS = 256; // as in the policy kubelets.bowline.io
     private static final Pattern FLAG = Pattern.compile("--([a-z0-9][a-z0-9-]*)(=.*)?");
 
     /** These hide, move or endanger data, or replace Bowline's flags, while the node can still appear healthy. */

@@ -25,12 +25,9 @@ import org.bowline.kubernetes.client.api.BowlineLabels;
  */
 public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> leaving, boolean bootstraps) {
     /**
-     * The node label whose value is the host id. Volumes are bound to it, because a node name can be reused. Kubernetes
-     * does not let a kubelet set a label with this prefix.
+     * The label with which a kubelet registers. It marks a node as Bowline's before it has the
+     * {@link BowlineLabels#HOST}.
      */
-    public static final String HOST_LABEL = BowlineLabels.HOST;
-
-    /** The label with which a kubelet registers. It marks a node as Bowline's before it has the {@link #HOST_LABEL}. */
     public static final String REGISTRATION_LABEL = "bowline.io/host";
 
     public static final int API_PORT = 6443;

@@ -27,6 +27,7 @@ import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.FlagReport;
 import org.bowline.driver.kubernetes.model.NodeReports;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.monitoring.SiteCheck;
@@ -89,7 +90,7 @@ public final class StatusRules {
         return Stream.ofNullable(volume.getSpec().getNodeAffinity())
                 .flatMap(affinity -> affinity.getRequired().getNodeSelectorTerms().stream())
                 .flatMap(term -> term.getMatchExpressions().stream())
-                .filter(rule -> rule.getKey().equals(NodeSpec.HOST_LABEL)
+                .filter(rule -> rule.getKey().equals(BowlineLabels.HOST)
                         && rule.getOperator().equals("In"))
                 .flatMap(rule -> rule.getValues().stream())
                 .filter(HostId::isId)

@@ -168,8 +168,8 @@ spec:
         size(object.metadata.?labels.orValue({})) + size(object.metadata.?annotations.orValue({}))
           + size(object.?spec.?taints.orValue([])) <= 1000
       message: A kubelet cannot give its node more than 1000 labels, annotations and taints.
-    - expression: "!quantity(object.?status.?allocatable.?pods.orValue('0')).isGreaterThan(quantity('256'))"
-      message: A kubelet cannot run more than 256 pods. Lower --max-pods.
+    - expression: "!quantity(object.?status.?allocatable.?pods.orValue('0')).isGreaterThan(quantity('${maxPods}'))"
+      message: A kubelet cannot run more than ${maxPods} pods. Lower --max-pods.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

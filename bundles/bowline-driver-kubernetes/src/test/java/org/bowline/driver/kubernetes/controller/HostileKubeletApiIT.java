@@ -21,6 +21,7 @@ import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.driver.kubernetes.model.TestCluster;
 import org.bowline.driver.kubernetes.model.TestObjects;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.Test;
@@ -157,7 +158,7 @@ class HostileKubeletApiIT {
                 cluster.spec(FIRST), ClusterState.of(api.resource(node).create()), api);
 
         assertThat(api.resource(node).require().getMetadata().getLabels())
-                .containsEntry(NodeSpec.HOST_LABEL, WORKER.host().value());
+                .containsEntry(BowlineLabels.HOST, WORKER.host().value());
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.Map;
 import org.bowline.api.cluster.Assignment.Peer;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 
 /** Kubernetes objects that an API server accepts. Those with a namespace are in {@code default}. */
 public final class TestObjects {
@@ -34,7 +35,7 @@ public final class TestObjects {
         return new NodeBuilder()
                 .withNewMetadata()
                 .withName(peer.name())
-                .addToLabels(NodeSpec.HOST_LABEL, peer.host().value())
+                .addToLabels(BowlineLabels.HOST, peer.host().value())
                 .endMetadata()
                 .withNewSpec()
                 .endSpec()
@@ -100,7 +101,7 @@ public final class TestObjects {
                 .withNewRequired()
                 .addNewNodeSelectorTerm()
                 .addNewMatchExpression()
-                .withKey(NodeSpec.HOST_LABEL)
+                .withKey(BowlineLabels.HOST)
                 .withOperator("In")
                 .withValues(node.host().value())
                 .endMatchExpression()
