@@ -23,10 +23,13 @@ final class CachedFields {
     /** Returns whether the parser skips the field at which it is, in an object of any kind. */
     static boolean isSkipped(JsonStreamContext field) {
         String name = field.getCurrentName();
-        return switch (ownerOf(field)) {
+        String owner = ownerOf(field);
+        if (CONTAINER_LISTS.contains(owner)) {
+            return !KEPT_IN_CONTAINER.contains(name);
+        }
+        return switch (owner) {
             case "metadata" -> name.equals("managedFields");
             case "spec" -> BULKY_IN_SPEC.contains(name);
-            case "containers", "initContainers", "ephemeralContainers" -> !KEPT_IN_CONTAINER.contains(name);
             case "status" -> name.equals("images");
             case "containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses" ->
                 !KEPT_IN_CONTAINER_STATUS.contains(name);

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -78,5 +79,15 @@ class StatusLimitTest {
         Pod pod = parse(pod(100, "'containerStatuses':[" + repeat(100, container) + "]"), Pod.class);
 
         assertThat(pod.getStatus().getContainerStatuses()).hasSize(100);
+    }
+
+    @Test
+    void aLoadBalancerKeepsTheAddressOfEachNode() {
+        String addresses = repeat(500, "{'hostname':'edge-%d'}");
+
+        Service service = parse(
+                "{'metadata':{'name':'web'},'status':{'loadBalancer':{'ingress':[" + addresses + "]}}}", Service.class);
+
+        assertThat(service.getStatus().getLoadBalancer().getIngress()).hasSize(500);
     }
 }
