@@ -95,22 +95,24 @@ public final class ApplicationVolumes implements Volumes {
         Map<HostId, DiskReport> disks = space.reports();
         List<Object> inputs = List.of(index, disks, view.id(), view.revision());
         if (!inputs.equals(listedFrom)) {
+            Map<HostId, String> stolen = reader.stolenNames();
             listed = index.all().stream()
                     .filter(VolumeIndex.Volume::isCurrent)
-                    .map(volume -> describe(volume, view, disks))
+                    .map(volume -> describe(volume, view, stolen, disks))
                     .toList();
             listedFrom = inputs;
         }
         return listed;
     }
 
-    private Volume describe(VolumeIndex.Volume volume, GroupView view, Map<HostId, DiskReport> disks) {
+    private Volume describe(
+            VolumeIndex.Volume volume, GroupView view, Map<HostId, String> stolen, Map<HostId, DiskReport> disks) {
         Source source = volume.source();
         return new Volume(
                 source.volume(),
                 source.claim(),
                 source.host(),
-                reader.stolenNames().getOrDefault(source.host(), view.name(source.host())),
+                stolen.getOrDefault(source.host(), view.name(source.host())),
                 view.member(source.host()).isPresent(),
                 Optional.ofNullable(volume.bytes()),
                 volume.created(),
@@ -136,9 +138,10 @@ public final class ApplicationVolumes implements Volumes {
     @Override
     public List<Volume> currentAndReplaced() {
         GroupView view = group.view();
+        Map<HostId, String> stolen = reader.stolenNames();
         Stream<Volume> replaced = reader.recorded().all().stream()
                 .filter(volume -> volume.use() == VolumeIndex.Use.REPLACED)
-                .map(volume -> describe(volume, view, Map.of()));
+                .map(volume -> describe(volume, view, stolen, Map.of()));
         return Stream.concat(current().stream(), replaced).toList();
     }
 
