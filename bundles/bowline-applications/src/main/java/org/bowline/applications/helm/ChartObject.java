@@ -52,6 +52,16 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
         parse(document.toString(), namespace, budget, handler);
     }
 
+    /** Like {@link #forEach}, but skips the tests, which Helm renders although it does not apply them. */
+    static void forEachExceptTests(Reader yaml, String namespace, MemoryBudget budget, Handler<ChartObject> handler)
+            throws IOException {
+        forEach(yaml, namespace, budget, object -> {
+            if (!object.isTest()) {
+                handler.accept(object);
+            }
+        });
+    }
+
     private static void parse(String text, String namespace, MemoryBudget budget, Handler<ChartObject> handler)
             throws IOException {
         try (MemoryBudget part = budget.part()) {
@@ -102,7 +112,7 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
     }
 
     /** Returns whether only {@code helm test} creates the object. Helm ignores the annotation on an item of a List. */
-    boolean isTest() {
+    private boolean isTest() {
         return form == Form.DOCUMENT && Manifests.isTest(tree);
     }
 

@@ -95,7 +95,7 @@ public final class Helm {
             byte[] output = template(arguments, input, budget);
             Rendered rendered = Rendered.parse(reader(output), input.release().namespace(), budget);
             if (inspector != null) {
-                ChartObject.forEach(reader(output), input.release().namespace(), budget, exceptTests(inspector));
+                ChartObject.forEachExceptTests(reader(output), input.release().namespace(), budget, inspector);
             }
             return rendered;
         } catch (YamlException e) {
@@ -215,8 +215,8 @@ public final class Helm {
             helm.command().add("--post-renderer=" + PostRenderer.NAME);
             PostRenderer.Check check = guard == null
                     ? PostRenderer.Check.NONE
-                    : (manifests, part) -> ChartObject.forEach(
-                            new StringReader(manifests), input.release().namespace(), part, exceptTests(guard));
+                    : (manifests, part) -> ChartObject.forEachExceptTests(
+                            new StringReader(manifests), input.release().namespace(), part, guard);
             try (PostRenderer pinning = new PostRenderer(work, input.digests(), check)) {
                 StepAttempt both = () -> {
                     pinning.check();
@@ -235,15 +235,6 @@ public final class Helm {
         try (MemoryBudget budget = MemoryBudget.open("Helm's output")) {
             HelmProcess.run(command(arguments, release, work), new byte[0], limit, attempt, redactor(values), budget);
         }
-    }
-
-    /** Helm renders tests, although it does not apply them. */
-    private static Handler<ChartObject> exceptTests(Handler<ChartObject> handler) {
-        return object -> {
-            if (!object.isTest()) {
-                handler.accept(object);
-            }
-        };
     }
 
     private static Redactor redactor(Values values) {

@@ -98,7 +98,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         List<Resource> resources = new ArrayList<>();
         Set<String> secrets = new HashSet<>();
         List<ChartSecret> kept = new ArrayList<>();
-        Manifests.forEachObject(yaml, budget, object -> {
+        ChartObject.forEachExceptTests(yaml, namespace, budget, chartObject -> {
+            JsonNode object = chartObject.tree();
             if (resources.size() == MAX_RESOURCES) {
                 throw new YamlException(0, "more than " + MAX_RESOURCES + " objects");
             }
