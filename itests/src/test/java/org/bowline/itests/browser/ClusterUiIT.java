@@ -159,6 +159,12 @@ class ClusterUiIT {
         a.choose("beta", "Remove");
         a.checkAndDismiss("node-remove", "Planned changes");
 
+        upload(folder, "1.0.0", "echo another upload with the running version");
+        a.press("Upgrade");
+        a.find("input[name=provider]").nth(1).waitFor();
+        assertThat(a.find("input[name=provider]:checked").count()).isZero();
+        a.press("Cancel");
+
         upload(folder, "2.0.0", "exit 3");
         a.press("Upgrade");
         a.tick("idle 2.0.0");
@@ -197,7 +203,7 @@ class ClusterUiIT {
 
     /** Uploads a version of the provider, and returns its digest once both hosts have it. */
     private static String upload(Path folder, String version, String command) throws Exception {
-        Path source = Files.createDirectory(folder.resolve(version));
+        Path source = Files.createTempDirectory(folder, version);
         Files.writeString(source.resolve("provider.yaml"), PROVIDER.formatted(version, command));
         String name = "idle-" + version + ".provider";
         String digest = alpha.rest()

@@ -3,9 +3,11 @@ package org.bowline.itests.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
@@ -42,6 +44,7 @@ class KubernetesUiLongIT {
                 LocalUi ui = chromium.signedIn(host, "/cluster", PASSWORD);
                 create(site, ui);
                 use(site, ui, files);
+                chooseBetweenEqualVersions(site, ui, files);
                 check(site, host, ui);
                 addFlag(site, host, ui);
                 freezeApiServer(site, host, ui);
@@ -83,6 +86,24 @@ class KubernetesUiLongIT {
         ui.lookNarrow("kubernetes-running");
         ui.press("containerd: running. Show its log on edge-1");
         ui.checkAndDismiss("kubernetes-log", "level=info");
+    }
+
+    private static void chooseBetweenEqualVersions(KubernetesSite site, LocalUi ui, Path files) throws IOException {
+        for (String variant : List.of("first", "second")) {
+            Path chart = Files.createDirectories(files.resolve(variant));
+            Files.writeString(
+                    chart.resolve("Chart.yaml"),
+                    "{apiVersion: v2, name: twin, version: 1.0.0, description: %s}".formatted(variant));
+            site.helm("package", chart.toString(), "--destination", chart.toString());
+            site.upload(chart.resolve("twin-1.0.0.tgz"));
+        }
+        ui.menu("Applications");
+        ui.named(AriaRole.BUTTON, "Install twin 1.0.0").click();
+        ui.see("Several packages have the version 1.0.0");
+        assertThat(ui.field("Package version").inputValue()).isEmpty();
+        assertThat(ui.button("Review").getAttribute("aria-disabled")).isEqualTo("true");
+        ui.checkAndDismiss("application-ambiguous", "Select a package");
+        ui.go("/cluster");
     }
 
     private static void check(KubernetesSite site, Agent host, LocalUi ui) throws IOException {
