@@ -82,10 +82,11 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
                             .formatted(parameter(component), word));
         }
         String name = flag.group(1);
-        if (word.matches("--max-pods=\\d{1,18}") && Long.parseLong(word.substring(word.indexOf('=') + 1)) > MAX_PODS) {
+        if (name.equals("max-pods") && !isAllowedPodLimit(word.substring(word.indexOf('=') + 1))) {
             throw new RefusedException(
                     ClusterConfig.INVALID,
-                    "%s cannot set --max-pods above %d".formatted(parameter(component), MAX_PODS));
+                    "%s must set --max-pods to a decimal number of at most %d"
+                            .formatted(parameter(component), MAX_PODS));
         }
         boolean generated = Templates.source(component + ".args")
                 .lines()
@@ -97,6 +98,11 @@ public record ComponentFlags(Map<String, List<String>> byComponent) {
                     "%s cannot contain --%s, because Bowline depends on its value"
                             .formatted(parameter(component), name));
         }
+    }
+
+    /** The kubelet would also accept a sign, and octal or hexadecimal digits. */
+    private static boolean isAllowedPodLimit(String value) {
+        return value.matches("[1-9]\\d{0,8}") && Integer.parseInt(value) <= MAX_PODS;
     }
 
     public List<String> of(String component) {

@@ -24,6 +24,8 @@ class ComponentFlagsTest {
     @CsvSource({
         "kubelet-flags, --max-pods 200",
         "kubelet-flags, --max-pods=257",
+        "kubelet-flags, --max-pods=+300",
+        "kubelet-flags, --max-pods=0x200",
         "kubelet-flags, -v=2",
         "kubelet-flags, --root_dir=/data",
         "kubelet-flags, --node-ip=192.0.2.9",
