@@ -63,12 +63,12 @@ public final class OfferRules {
         return index.assignedTo(host).stream().filter(Snapshot::isRecovered).count() >= MAX_RECOVERED;
     }
 
-    /** Returns the catalog's entry for the same snapshot, whether or not it was recovered. */
+    /** Returns the catalog's entry for the same snapshot, whether it was recovered, or is listed for a new claim. */
     static Optional<Snapshot> findListed(Snapshot offered, SnapshotIndex index) {
-        return index.ofClaim(offered.source().claim()).stream()
+        return index.all().stream()
                 .filter(listed -> listed.root().equals(offered.root())
                         && listed.key().equals(offered.key())
-                        && listed.source().equals(offered.source()))
+                        && asOffered(listed).source().equals(offered.source()))
                 .filter(listed -> isNameOf(offered, listed.name()))
                 .findFirst();
     }

@@ -151,9 +151,10 @@ class SnapshotOffersTest {
         assertThat(keeps(c, snapshot)).isFalse();
     }
 
-    @Test
-    void aCopyThatHasMovedReturnsToItsOriginalEntry() throws IOException {
-        Snapshot snapshot = take("old", a);
+    @ParameterizedTest
+    @ValueSource(strings = {"shop/data", "shop/restored-into-another-claim"})
+    void aCopyThatHasMovedReturnsToItsOriginalEntry(String claim) throws IOException {
+        Snapshot snapshot = take("old", claim, a);
         Takeover takeover = b.takeOver();
         a.catalog.addHolder(snapshot.number(), c.id);
         awaitListed("old", c);
