@@ -37,7 +37,7 @@ final class Informers {
 
     private <T extends HasMetadata> SharedIndexInformer<T> add(
             CachedKind<T> kind, KubernetesClient client, Runnable changed) {
-        ObjectStore<T> store = new ObjectStore<>(kind.expendable(), budget, changed);
+        ObjectStore<T> store = new ObjectStore<>(kind, budget, changed);
         SharedIndexInformer<T> informer =
                 kind.informer(client).removeNamespaceIndex().itemStore(store);
         stores.put(kind.type(), store);

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
 
     private record Sized<T>(T object, long bytes) {}
 
-    private final Predicate<T> isExpendable;
+    private final CachedKind<T> kind;
     private final CacheBudget budget;
     private final Runnable changed;
 
@@ -29,9 +29,9 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
     private @Nullable ObjectIndex<T> index;
 
     /** @param changed called after each change, without this store's lock */
-    ObjectStore(Predicate<T> isExpendable, CacheBudget budget, Runnable changed) {
+    ObjectStore(CachedKind<T> kind, CacheBudget budget, Runnable changed) {
         this.budget = budget;
-        this.isExpendable = isExpendable;
+        this.kind = kind;
         this.changed = changed;
     }
 
@@ -49,10 +49,10 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
         T previous;
         synchronized (this) {
             previous = discard(key);
-            if (isExpendable.test(object)) {
+            if (kind.expendable().test(object)) {
                 addExpendable(key, object, bytes);
-            } else if (budget.reserve(object, bytes)) {
-                objects.put(key, new Sized<>(object, bytes));
+            } else {
+                add(key, object, bytes);
             }
             index = null;
         }
@@ -60,18 +60,31 @@ final class ObjectStore<T extends HasMetadata> implements ItemStore<T> {
         return previous;
     }
 
+    private boolean add(String key, T object, long bytes) {
+        boolean fits = budget.reserve(object, bytes);
+        if (fits) {
+            objects.put(key, new Sized<>(object, bytes));
+        }
+        return fits;
+    }
+
     private void addExpendable(String key, T object, long bytes) {
         if (bytes > MAX_EXPENDABLE) {
+            addRemainder(key, object);
             return;
         }
         while (expendableBytes + bytes > MAX_EXPENDABLE) {
-            discard(expendable.iterator().next());
+            String oldest = expendable.iterator().next();
+            addRemainder(oldest, Objects.requireNonNull(discard(oldest)));
         }
-        if (budget.reserve(object, bytes)) {
-            objects.put(key, new Sized<>(object, bytes));
+        if (add(key, object, bytes)) {
             expendable.add(key);
             expendableBytes += bytes;
         }
+    }
+
+    private void addRemainder(String key, T dropped) {
+        kind.remainder().apply(dropped).ifPresent(rest -> add(key, rest, budget.sizeOf(rest)));
     }
 
     @Override
