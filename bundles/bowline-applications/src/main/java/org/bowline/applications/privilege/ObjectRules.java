@@ -3,6 +3,7 @@ package org.bowline.applications.privilege;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,7 +20,8 @@ final class ObjectRules {
     private static final Set<String> NAMESPACE_ROLES = Set.of("view", "edit", "admin");
 
     private static final String API_NAMESPACE = "default";
-    private static final String ROUTER = "traefik.ingress.kubernetes.io/router.";
+    private static final Set<String> ROUTER_ANNOTATIONS =
+            Set.of("traefik.ingress.kubernetes.io/router.priority", "traefik.ingress.kubernetes.io/router.pathmatcher");
 
     private ObjectRules() {}
 
@@ -39,7 +41,7 @@ final class ObjectRules {
                         ? List.of("The Secret " + name + " is a record of Helm, which can create any object")
                         : List.of();
             case "Ingress" ->
-                fields(object.at("/metadata/annotations"), ROUTER + "priority", ROUTER + "pathmatcher")
+                Stream.concat(routerAnnotations(object), unquotedPaths(object))
                         .map(effect -> "An Ingress can take the requests of other applications, because it " + effect)
                         .toList();
             case "Service", "Endpoints" -> describeApiRedirect(namespace, name);
@@ -51,6 +53,21 @@ final class ObjectRules {
                                 .asText(name));
             default -> List.of();
         };
+    }
+
+    /** Traefik ignores the case of their names. */
+    private static Stream<String> routerAnnotations(JsonNode ingress) {
+        return ingress.at("/metadata/annotations")
+                .propertyStream()
+                .filter(one -> ROUTER_ANNOTATIONS.contains(one.getKey().toLowerCase(Locale.ROOT)))
+                .map(one -> "has the " + one.getKey() + " " + one.getValue());
+    }
+
+    /** Traefik's rules quote paths with backticks, which not all of its versions escape. */
+    private static Stream<String> unquotedPaths(JsonNode ingress) {
+        return ingress.at("/spec/rules").findValuesAsText("path").stream()
+                .filter(path -> path.contains("`"))
+                .map(path -> "has a backtick in the path " + path);
     }
 
     private static Optional<String> describeOwnRule(JsonNode rule, String namespace) {

@@ -16,7 +16,7 @@ class ObjectRulesTest {
     private static JsonNode parse(String yaml) throws IOException {
         List<JsonNode> objects = new ArrayList<>();
         try (MemoryBudget budget = MemoryBudget.open("The object")) {
-            Manifests.forEachObject(new StringReader("{" + yaml + "}"), budget, objects::add);
+            Manifests.forEachDocument(new StringReader("{" + yaml + "}"), budget, objects::add);
         }
         return objects.get(0);
     }
@@ -66,7 +66,9 @@ class ObjectRulesTest {
                 "kind: RoleBinding, roleRef: {name: edit}, subjects: [{kind: ServiceAccount, namespace: other}]",
                 "kind: Role, rules: [{apiGroups: [''], resources: [services/status], verbs: [patch]}]",
                 "kind: Role, rules: [{apiGroups: [discovery.k8s.io], resources: ['*'], verbs: [create]}]",
-                "kind: Ingress, metadata: {annotations: {traefik.ingress.kubernetes.io/router.priority: '999'}}"
+                "kind: Ingress, metadata: {annotations: {traefik.ingress.kubernetes.io/router.priority: '999'}}",
+                "kind: Ingress, metadata: {annotations: {Traefik.ingress.kubernetes.io/router.pathMatcher: Path}}",
+                "kind: Ingress, spec: {rules: [{http: {paths: [{path: '/`) || Host(`other'}]}}]}"
             })
     void aWayOutOfTheNamespaceIsAPrivilege(String yaml) throws IOException {
         assertThat(ObjectRules.inOwnNamespace(parse(yaml), "shop")).hasSize(1);
