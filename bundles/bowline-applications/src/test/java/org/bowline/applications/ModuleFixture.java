@@ -91,6 +91,7 @@ public abstract class ModuleFixture {
     protected volatile Optional<String> replacement = Optional.empty();
     final Queue<Reason> eraseRefusals = new ConcurrentLinkedQueue<>();
     protected final List<Node> otherNodes = new CopyOnWriteArrayList<>();
+    final List<String> editorKubeconfigs = new CopyOnWriteArrayList<>();
     volatile boolean stale;
     protected volatile String clusterId = "cluster";
     volatile Optional<Reason> unavailable = Optional.empty();
@@ -189,6 +190,7 @@ public abstract class ModuleFixture {
             }
             case "watch" -> server.watch((Runnable) arguments[0]);
             case "network" -> new NetworkOffer(new LoadBalancers(List.of(), Set.of())::preview, Set.of(22), true);
+            case "editorKubeconfigs" -> List.copyOf(editorKubeconfigs);
             case "helm" -> TestApiServer.program("helm");
             case "kubeconfig" -> kubeconfig;
             case "nodes" -> Stream.concat(Stream.of(self), otherNodes.stream()).toList();

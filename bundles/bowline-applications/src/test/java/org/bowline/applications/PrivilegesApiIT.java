@@ -2,7 +2,6 @@ package org.bowline.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -275,19 +274,22 @@ class PrivilegesApiIT extends ModuleFixture {
     @Test
     void aNamespaceWithAnEditorIsNotRaised() throws IOException {
         content.addPackage("1.0.0", PODS);
-        String binding = """
-    metadata: {name: %1$s, labels: {bowline.io/kubeconfig: id-%1$s}}
-    roleRef: {kind: ClusterRole, name: %1$s}
-    """;
-        for (String role : List.of("view", "edit", "admin")) {
-            api.resource(Fixtures.object(RoleBinding.class, binding.formatted(role)))
-                    .inNamespace(shop.namespace())
-                    .create();
-        }
+        editorKubeconfigs.add("id-edit");
 
         assertThat(refusal(ApplicationRefusals.UNSUPPORTED, () -> start(install("path: /srv"))))
-                .contains("id-edit", "id-admin")
-                .doesNotContain("id-view");
+                .contains("id-edit");
+
+        editorKubeconfigs.clear();
+        start(install("path: /srv"));
+        editorKubeconfigs.add("issued-after-the-plan");
+
+        assertThat(finish(steps)).contains("issued-after-the-plan");
+        assertThat(api.namespaces()
+                        .withName(shop.namespace())
+                        .require()
+                        .getMetadata()
+                        .getLabels())
+                .doesNotContainValue("privileged");
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
@@ -224,9 +225,9 @@ final class Chart {
         String rendered =
                 helm("render", "Fix the chart, or supply the values that it needs with --set or -f", arguments);
         try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
-            Manifests.forEachObject(new StringReader(rendered), budget, object -> {
-                needs.images().addAll(Manifests.images(object));
-                needs.site().add(object);
+            ChartObject.forEachExceptTests(new StringReader(rendered), "", budget, object -> {
+                needs.images().addAll(Manifests.images(object.tree()));
+                needs.site().add(object.tree());
             });
         } catch (YamlException | IOException e) {
             throw CliException.preconditionFailed("The rendered chart is invalid: " + e.getMessage(), "Fix the chart");

@@ -20,6 +20,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
 import org.bowline.applications.values.Values;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.yaml.YamlDocuments.Handler;

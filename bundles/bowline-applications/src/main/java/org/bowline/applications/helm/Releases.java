@@ -23,6 +23,7 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.yaml.YamlDocuments.Handler;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ApiCalls;

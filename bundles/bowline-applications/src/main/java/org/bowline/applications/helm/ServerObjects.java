@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
+import org.bowline.base.application.ChartObject;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ApiCalls;
 

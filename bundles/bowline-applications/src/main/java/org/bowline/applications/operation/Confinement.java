@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.bowline.applications.helm.ChartObject;
+import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.privilege.Allowance;
@@ -15,14 +15,25 @@ import org.bowline.applications.state.OperationData;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.values.Redactor;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.yaml.YamlDocuments;
+import org.bowline.kubernetes.client.api.PodSecurity;
 
 /** Holds an operation to the privileges of its plan. Calls block on the API server, and can be repeated. */
 record Confinement(KubernetesClient api, Task task) {
-    /** Gives the namespace the Pod Security level that the next revision needs. */
-    void prepare() throws IOException {
+    /**
+     * Gives the namespace the Pod Security level that the next revision needs.
+     *
+     * @param editors the namespace's editors now, because a kubeconfig may have been issued since the plan
+     */
+    void prepare(List<String> editors) throws IOException {
         Allowance allowance = allowance();
-        new NamespaceLevel(api, task.release()).apply(allowance.level(), allowance.declaresNamespace());
+        NamespaceLevel level = new NamespaceLevel(api, task.release());
+        boolean privileged = level.read().flatMap(PodSecurity::level).equals(Optional.of(PodSecurity.PRIVILEGED));
+        if (allowance.level() == NamespaceLevel.Change.RAISE && !privileged) {
+            RefusedException.throwIf(NamespaceLevel.whyNotRaised(task.release().namespace(), editors));
+        }
+        level.apply(allowance.level(), allowance.declaresNamespace());
     }
 
     private Allowance allowance() throws IOException {

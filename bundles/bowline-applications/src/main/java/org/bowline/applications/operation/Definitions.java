@@ -8,12 +8,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.bowline.api.MemoryBudget;
-import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.Helm;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
+import org.bowline.base.application.ChartObject;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.yaml.YamlDocuments;
 

@@ -12,7 +12,6 @@ import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Releases.Stored;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -29,6 +28,7 @@ import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.values.Values;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
@@ -96,7 +96,8 @@ public final class OperationSteps implements StepAction<Task> {
         }
         if (task.equals(Task.of(task.release(), task.request()))) {
             prepareVolumes(state, attempt);
-            new Confinement(kubernetes.api(), task).prepare();
+            new Confinement(kubernetes.api(), task)
+                    .prepare(kubernetes.editorKubeconfigs(task.release().namespace()));
         }
         return switch (task.phase()) {
             case SNAPSHOT -> volumes.snapshot(task, attempt);

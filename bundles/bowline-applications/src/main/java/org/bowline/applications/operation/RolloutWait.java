@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.status.PodRollout;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 

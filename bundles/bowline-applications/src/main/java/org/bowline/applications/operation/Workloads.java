@@ -12,8 +12,8 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.kubernetes.client.api.ApiCalls;
 

@@ -12,7 +12,6 @@ import org.bowline.api.DisplayName;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.HelmException;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -25,6 +24,7 @@ import org.bowline.applications.privilege.PrivilegeScan;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Redactor;
 import org.bowline.applications.values.Values;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
@@ -195,7 +195,7 @@ public final class ClusterCheck {
             throws IOException {
         Optional<Releases.Stored> current = state.current();
         List<Privilege> installed = current.isPresent() ? privileges(current.get()) : List.of();
-        return new PrivilegeCheck(kubernetes.api(), plan, installed)
+        return new PrivilegeCheck(kubernetes, plan, installed)
                 .run(next, rendered, new Redactor(values.secrets().values()));
     }
 

@@ -15,8 +15,6 @@ import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.plan.Plan;
-import org.bowline.applications.helm.ChartObject;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
@@ -25,7 +23,9 @@ import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.plan.DefinitionChange.Effect;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
+import org.bowline.base.application.ObjectKey;
 import org.jspecify.annotations.Nullable;
 
 /**

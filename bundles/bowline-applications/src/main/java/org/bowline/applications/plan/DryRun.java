@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
-import org.bowline.applications.helm.ChartObject;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.yaml.YamlDocuments.Handler;
 
 /**

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
+import org.bowline.api.Reason;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.model.Action;
@@ -19,8 +20,7 @@ import org.bowline.applications.privilege.NamespaceLevel;
 import org.bowline.applications.privilege.NamespaceLevel.Change;
 import org.bowline.applications.privilege.Privilege;
 import org.bowline.applications.values.Redactor;
-import org.bowline.kubernetes.client.api.ApiCalls;
-import org.bowline.kubernetes.client.api.BowlineLabels;
+import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.PodSecurity;
 
 /**
@@ -30,14 +30,16 @@ import org.bowline.kubernetes.client.api.PodSecurity;
 final class PrivilegeCheck {
     static final String CONSENT = "privileges";
 
+    private final KubernetesAccess kubernetes;
     private final KubernetesClient api;
     private final PlanBuilder plan;
     private final List<Privilege> installed;
     private final String namespace;
     private final Plan.Builder findings = Plan.titled("Privileges").section("Pod Security");
 
-    PrivilegeCheck(KubernetesClient api, PlanBuilder plan, List<Privilege> installed) {
-        this.api = api;
+    PrivilegeCheck(KubernetesAccess kubernetes, PlanBuilder plan, List<Privilege> installed) throws IOException {
+        this.kubernetes = kubernetes;
+        api = kubernetes.api();
         this.plan = plan;
         this.installed = installed;
         namespace = plan.release().namespace();
@@ -115,13 +117,9 @@ final class PrivilegeCheck {
                     "The chart needs privileged pods, but the namespace " + namespace + " enforces the level " + level);
             return;
         }
-        List<String> editors = editorKubeconfigs();
-        if (!editors.isEmpty()) {
-            plan.refuse(
-                    ApplicationRefusals.UNSUPPORTED,
-                    "The chart needs privileged pods, so the editors of the namespace " + namespace
-                            + " could become root on the nodes. Choose another namespace, or run kubernetes:kubeconfig-revoke for "
-                            + DisplayName.sanitise(String.join(", ", editors), DryRun.MAX_MESSAGE));
+        Optional<Reason> editors = NamespaceLevel.whyNotRaised(namespace, kubernetes.editorKubeconfigs(namespace));
+        if (editors.isPresent()) {
+            findings.refuse(editors.get());
             return;
         }
         findings.change(namespace, PodSecurity.PRIVILEGED);
@@ -129,15 +127,5 @@ final class PrivilegeCheck {
                 CONSENT,
                 "The namespace " + namespace
                         + " will allow privileged pods, also for anything else that runs there, and for anyone who has kept access to it");
-    }
-
-    /** Removing their bindings would not be enough, because an editor can create other credentials beforehand. */
-    private List<String> editorKubeconfigs() throws IOException {
-        var bindings = api.rbac().roleBindings().inNamespace(namespace).withLabel(BowlineLabels.KUBECONFIG);
-        return ApiCalls.list(
-                        bindings, binding -> !binding.getRoleRef().getName().equals("view"))
-                .stream()
-                .map(binding -> binding.getMetadata().getLabels().getOrDefault(BowlineLabels.KUBECONFIG, ""))
-                .toList();
     }
 }

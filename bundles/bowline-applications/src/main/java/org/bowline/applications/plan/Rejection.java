@@ -2,7 +2,7 @@ package org.bowline.applications.plan;
 
 import java.net.HttpURLConnection;
 import java.util.regex.Pattern;
-import org.bowline.applications.helm.ObjectKey;
+import org.bowline.base.application.ObjectKey;
 
 /**
  * The API server's response to a failed dry run.

@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.application.Requirement;
 import org.bowline.kubernetes.client.api.ClusterState;
 

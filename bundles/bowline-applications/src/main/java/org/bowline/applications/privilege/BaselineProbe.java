@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.ServerObjects;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 

@@ -7,7 +7,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.DisplayName;
+import org.bowline.api.Reason;
 import org.bowline.applications.helm.Ownership;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.PodSecurity;
@@ -29,6 +32,21 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
         CONFINE,
         /** Sets privileged, for as long as the release needs it. */
         RAISE
+    }
+
+    /**
+     * Returns why a namespace must not be raised while it has these editors. Removing their bindings would not be
+     * enough, because an editor can create other credentials beforehand.
+     */
+    public static Optional<Reason> whyNotRaised(String namespace, List<String> editorKubeconfigs) {
+        if (editorKubeconfigs.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Reason(
+                ApplicationRefusals.UNSUPPORTED,
+                "The chart needs privileged pods, so the editors of the namespace " + namespace
+                        + " could become root on the nodes. Choose another namespace, or run kubernetes:kubeconfig-revoke for "
+                        + DisplayName.sanitise(String.join(", ", editorKubeconfigs), 400)));
     }
 
     public Optional<Namespace> read() throws IOException {

@@ -2,7 +2,7 @@ package org.bowline.applications.privilege;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.bowline.applications.helm.ObjectKey;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.hash.Sha256;
 
 /**

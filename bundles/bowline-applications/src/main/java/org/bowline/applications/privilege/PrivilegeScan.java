@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
-import org.bowline.applications.helm.ChartObject;
 import org.bowline.applications.helm.HelmException;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.values.Redactor;
+import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.yaml.YamlDocuments;
 import org.bowline.kubernetes.client.api.PodSecurity;
 

@@ -11,10 +11,10 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Helm;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.privilege.Allowance;
 import org.bowline.applications.values.Values;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ClusterState;
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bowline.applications.helm.ObjectKey;
 import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 
 /**

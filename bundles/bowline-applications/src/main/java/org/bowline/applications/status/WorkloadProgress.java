@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.bowline.applications.helm.ObjectKey;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
 

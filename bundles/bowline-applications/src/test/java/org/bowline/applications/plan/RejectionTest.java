@@ -2,7 +2,7 @@ package org.bowline.applications.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.bowline.applications.helm.ObjectKey;
+import org.bowline.base.application.ObjectKey;
 import org.junit.jupiter.api.Test;
 
 class RejectionTest {

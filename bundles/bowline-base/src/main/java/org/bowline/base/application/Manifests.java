@@ -45,23 +45,8 @@ public final class Manifests {
         });
     }
 
-    /**
-     * Like {@link #forEachDocument}, but passes on only Kubernetes objects, and the items of each List. Skips tests.
-     */
-    public static void forEachObject(Reader yaml, MemoryBudget budget, YamlDocuments.Handler<JsonNode> handler)
-            throws IOException {
-        forEachDocument(yaml, budget, document -> {
-            if (isTest(document)) {
-                return;
-            }
-            for (JsonNode object : objects(document)) {
-                handler.accept(object);
-            }
-        });
-    }
-
     /** Returns the document if it is a Kubernetes object, or its items if it is a List. */
-    public static List<JsonNode> objects(JsonNode document) {
+    static List<JsonNode> objects(JsonNode document) {
         if (document.path("kind").asText().endsWith("List") && document.has("items")) {
             return document.path("items").valueStream().toList();
         }
@@ -102,7 +87,7 @@ public final class Manifests {
      * Returns whether a document is a test and nothing else. Helm's {@code --skip-tests} also omits a test that runs at
      * other events.
      */
-    public static boolean isTest(JsonNode document) {
+    static boolean isTest(JsonNode document) {
         List<String> events = hookEvents(document);
         return !events.isEmpty() && TEST_EVENTS.containsAll(events);
     }

@@ -25,13 +25,14 @@ class ManifestsTest {
     void theApiGroupPrecedesTheVersionAndIsEmptyForTheCoreGroup() throws IOException {
         List<String> groups = new ArrayList<>();
 
-        Manifests.forEachObject(new StringReader("""
+        ChartObject.forEach(
+                new StringReader("""
                 {kind: Ingress, apiVersion: networking.k8s.io/v1}
                 ---
                 {kind: Pod, apiVersion: v1}
                 ---
                 {kind: Pod}
-                """), budget, object -> groups.add(Manifests.apiGroup(object)));
+                """), "shop", budget, object -> groups.add(Manifests.apiGroup(object.tree())));
 
         assertThat(groups).containsExactly("networking.k8s.io", "", "");
     }
@@ -40,7 +41,8 @@ class ManifestsTest {
     void findsImagesInListsAndCustomResourcesButNotInSchemas() throws IOException {
         List<String> images = new ArrayList<>();
 
-        Manifests.forEachObject(new StringReader("""
+        ChartObject.forEach(
+                new StringReader("""
                 ---
                 # empty
                 ---
@@ -54,7 +56,7 @@ class ManifestsTest {
                 ---
                 kind: CustomResourceDefinition
                 spec: {default: {containers: [{image: example}]}}
-                """), budget, object -> images.addAll(Manifests.images(object)));
+                """), "shop", budget, object -> images.addAll(Manifests.images(object.tree())));
 
         assertThat(images).containsExactly("init", "job:1", "sidecar");
     }

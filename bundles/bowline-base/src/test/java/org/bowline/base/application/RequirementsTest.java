@@ -14,7 +14,7 @@ class RequirementsTest {
     private static String requirements(String yaml) throws IOException {
         List<String> found = new ArrayList<>();
         try (MemoryBudget budget = MemoryBudget.open("The chart")) {
-            Manifests.forEachObject(
+            Manifests.forEachDocument(
                     new StringReader("{" + yaml + "}"),
                     budget,
                     object -> Requirements.of(object, "shop").forEach(one -> found.add(one.describe())));

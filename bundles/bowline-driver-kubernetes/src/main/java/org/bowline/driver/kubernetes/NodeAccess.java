@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
+import org.bowline.driver.kubernetes.access.KubeconfigStore;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
@@ -30,11 +32,13 @@ import org.osgi.service.component.annotations.Reference;
 public final class NodeAccess implements KubernetesAccess, NetworkAccess {
     private final KubernetesDriver driver;
     private final Host host;
+    private final KubeconfigStore kubeconfigs;
 
     @Activate
-    public NodeAccess(@Reference KubernetesDriver driver, @Reference Host host) {
+    public NodeAccess(@Reference KubernetesDriver driver, @Reference Host host, @Reference Group group) {
         this.driver = driver;
         this.host = host;
+        kubeconfigs = new KubeconfigStore(group);
     }
 
     @Override
@@ -70,6 +74,12 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
     @Override
     public List<Node> nodes() throws IOException {
         return driver.controlPlane().nodes();
+    }
+
+    @Override
+    public List<String> editorKubeconfigs(String namespace) throws IOException {
+        String cluster = driver.controlPlane().spec().assignment().cluster();
+        return kubeconfigs.read(cluster).editorsOf(namespace);
     }
 
     @Override

@@ -83,6 +83,11 @@ record NodelessAccess(NodelessSite site, NodelessHost self, BooleanSupplier aliv
     }
 
     @Override
+    public List<String> editorKubeconfigs(String namespace) {
+        return List.of();
+    }
+
+    @Override
     public List<String> execCommand(String containerId) {
         throw new UnsupportedOperationException("There are no containers");
     }

@@ -116,6 +116,11 @@ final class TestDriver {
         }
 
         @Override
+        public List<String> editorKubeconfigs(String namespace) {
+            throw unused();
+        }
+
+        @Override
         public List<String> execCommand(String containerId) {
             throw unused();
         }

@@ -23,7 +23,6 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.driver.kubernetes.controller.Attempts;
 import org.bowline.kubernetes.client.api.ApiCalls;
-import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.kubernetes.client.api.PodSecurity;
 
@@ -35,7 +34,7 @@ public record KubeconfigBindings(KubernetesClient api) {
             "An editor of this namespace could take over the cluster",
             "Choose the role view or another namespace, or create an admin kubeconfig for the whole cluster.");
 
-    private static final String ID = BowlineLabels.KUBECONFIG;
+    private static final String ID = "bowline.io/kubeconfig"; // the label of a binding
     private static final String RBAC = "rbac.authorization.k8s.io";
 
     /**

@@ -13,6 +13,15 @@ public record KubeconfigList(String cluster, String newest, List<IssuedKubeconfi
         items = List.copyOf(items);
     }
 
+    /** Returns the ids of the kubeconfigs that name a namespace, and may change it. */
+    public List<String> editorsOf(String namespace) {
+        return items.stream()
+                .filter(one ->
+                        one.grant().canWrite() && one.grant().namespaces().contains(namespace))
+                .map(IssuedKubeconfig::id)
+                .toList();
+    }
+
     boolean covers(String id) {
         return id.compareTo(newest) <= 0;
     }

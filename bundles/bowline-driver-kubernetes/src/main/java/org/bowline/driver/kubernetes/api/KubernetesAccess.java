@@ -51,6 +51,12 @@ public interface KubernetesAccess {
     /** Returns the nodes, in the same order on every host. */
     List<Node> nodes() throws IOException;
 
+    /**
+     * Returns the ids of the kubeconfigs that may change a namespace, without those for the whole cluster. They come
+     * from the group's state, so their holders cannot hide them.
+     */
+    List<String> editorKubeconfigs(String namespace) throws IOException;
+
     /** Returns what the network can give to an application. */
     NetworkOffer network() throws IOException;
 

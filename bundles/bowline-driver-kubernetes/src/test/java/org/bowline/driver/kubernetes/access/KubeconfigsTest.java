@@ -65,6 +65,17 @@ class KubeconfigsTest {
     }
 
     @Test
+    void theEditorsOfANamespaceAreThoseThatNameItAndMayWrite() throws IOException {
+        IssuedKubeconfig editor = site.issue(grant("edit", "shop", "other"));
+        IssuedKubeconfig admin = site.issue(grant("admin", "shop"));
+        site.issue(grant("view", "shop"));
+        site.issue(grant("edit", "other"));
+        site.issue(grant("admin"));
+
+        assertThat(site.list().editorsOf("shop")).containsExactly(editor.id(), admin.id());
+    }
+
+    @Test
     void invalidRequestsAreRefused() {
         assertThatThrownBy(() -> request("cluster-admin", null, null)).isInstanceOf(RefusedException.class);
         assertThatThrownBy(() -> request("edit", List.of(), null)).isInstanceOf(RefusedException.class);

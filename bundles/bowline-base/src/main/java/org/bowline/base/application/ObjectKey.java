@@ -1,4 +1,4 @@
-package org.bowline.applications.helm;
+package org.bowline.base.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -7,7 +7,7 @@ public record ObjectKey(String kind, String namespace, String name) {
     public static final String DEFINITION = "CustomResourceDefinition";
 
     /** @param defaultNamespace used if the object specifies none, even if its kind has no namespaces */
-    static ObjectKey of(JsonNode object, String defaultNamespace) {
+    public static ObjectKey of(JsonNode object, String defaultNamespace) {
         String own = object.at("/metadata/namespace").asText("");
         return new ObjectKey(
                 object.path("kind").asText(),

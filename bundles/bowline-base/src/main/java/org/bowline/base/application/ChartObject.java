@@ -1,4 +1,4 @@
-package org.bowline.applications.helm;
+package org.bowline.base.application;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
@@ -8,7 +8,6 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
-import org.bowline.base.application.Manifests;
 import org.bowline.base.yaml.YamlDocuments.Handler;
 import org.bowline.base.yaml.YamlException;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -38,7 +37,7 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
      *
      * @param namespace the namespace of the objects that specify none
      */
-    static void forEach(Reader yaml, String namespace, MemoryBudget budget, Handler<ChartObject> handler)
+    public static void forEach(Reader yaml, String namespace, MemoryBudget budget, Handler<ChartObject> handler)
             throws IOException {
         BufferedReader lines = new BufferedReader(yaml);
         StringBuilder document = new StringBuilder();
@@ -53,8 +52,8 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
     }
 
     /** Like {@link #forEach}, but skips the tests, which Helm renders although it does not apply them. */
-    static void forEachExceptTests(Reader yaml, String namespace, MemoryBudget budget, Handler<ChartObject> handler)
-            throws IOException {
+    public static void forEachExceptTests(
+            Reader yaml, String namespace, MemoryBudget budget, Handler<ChartObject> handler) throws IOException {
         forEach(yaml, namespace, budget, object -> {
             if (!object.isTest()) {
                 handler.accept(object);
@@ -99,7 +98,7 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
             return false;
         }
         LoaderOptions options = new LoaderOptions();
-        options.setCodePointLimit(HelmProcess.MAX_OUTPUT);
+        options.setCodePointLimit(text.length());
         for (Event event : new Yaml(options).parse(new StringReader(text))) {
             if (event instanceof ScalarEvent scalar) {
                 boolean tagged = scalar.getTag() != null && !scalar.getTag().matches(".*:(str|int|bool|float|null)");
