@@ -48,7 +48,10 @@ public final class Helm {
      */
     private static final String APPLY = "--server-side=true --force-conflicts --wait=legacy --wait-for-jobs";
 
-    /** Helm would parse an OpenAPI document for each object, only to find that the API server validates it. */
+    /**
+     * Helm would parse an OpenAPI document for each object, only to find that the API server validates it. That took
+     * two thirds of the CPU time for rendering the example application.
+     */
     private static final String NO_OPENAPI = "--disable-openapi-validation";
 
     private static final String TEMPLATE = "template --is-upgrade=";
