@@ -69,7 +69,7 @@ class ParserRulesTest {
                     "new Yaml().load(text);",
                     "use YamlDocuments or YamlParser",
                     Map.of(
-                            "applications/ChartObject",
+                            "base/ChartObject",
                             "builds no tree, and charges the text; YamlDocuments hides merge keys",
                             "applications/ImagePinner",
                             "builds no tree, and PostRenderer charges the text",
