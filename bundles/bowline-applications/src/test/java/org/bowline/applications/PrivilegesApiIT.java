@@ -179,11 +179,11 @@ class PrivilegesApiIT extends ModuleFixture {
     void aSharedNamespaceStaysPrivilegedUntilNoApplicationNeedsIt() throws IOException {
         NamespaceLevel first = new NamespaceLevel(api, new ReleaseName(shop.namespace(), "first"));
         NamespaceLevel second = new NamespaceLevel(api, new ReleaseName(shop.namespace(), "second"));
-        first.apply(NamespaceLevel.Change.RAISE, false);
-        second.apply(NamespaceLevel.Change.RAISE, false);
+        first.apply(NamespaceLevel.Change.RAISE, false, List.of());
+        second.apply(NamespaceLevel.Change.RAISE, false, List.of());
         assertThat(privileges(install(""))).singleElement().asString().contains("not held to the level baseline");
 
-        new NamespaceLevel(api, shop).apply(NamespaceLevel.Change.CONFINE, false);
+        new NamespaceLevel(api, shop).apply(NamespaceLevel.Change.CONFINE, false, List.of());
         assertThat(first.wouldLower()).isFalse();
         first.lower();
         assertThat(level()).isEqualTo("privileged");
@@ -199,7 +199,7 @@ class PrivilegesApiIT extends ModuleFixture {
 
         new PodSecurity(api).enforce(shop.namespace(), PodSecurity.PRIVILEGED);
         NamespaceLevel level = new NamespaceLevel(api, shop);
-        level.apply(NamespaceLevel.Change.RAISE, false);
+        level.apply(NamespaceLevel.Change.RAISE, false, List.of());
         assertThat(level.isRaised()).isFalse();
     }
 

@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Releases;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.privilege.Allowance;
@@ -17,7 +16,6 @@ import org.bowline.applications.state.Task;
 import org.bowline.applications.values.Redactor;
 import org.bowline.base.application.ChartObject;
 import org.bowline.base.yaml.YamlDocuments;
-import org.bowline.kubernetes.client.api.PodSecurity;
 
 /** Holds an operation to the privileges of its plan. Calls block on the API server, and can be repeated. */
 record Confinement(KubernetesClient api, Task task) {
@@ -28,12 +26,7 @@ record Confinement(KubernetesClient api, Task task) {
      */
     void prepare(List<String> editors) throws IOException {
         Allowance allowance = allowance();
-        NamespaceLevel level = new NamespaceLevel(api, task.release());
-        boolean privileged = level.read().flatMap(PodSecurity::level).equals(Optional.of(PodSecurity.PRIVILEGED));
-        if (allowance.level() == NamespaceLevel.Change.RAISE && !privileged) {
-            RefusedException.throwIf(NamespaceLevel.whyNotRaised(task.release().namespace(), editors));
-        }
-        level.apply(allowance.level(), allowance.declaresNamespace());
+        new NamespaceLevel(api, task.release()).apply(allowance.level(), allowance.declaresNamespace(), editors);
     }
 
     private Allowance allowance() throws IOException {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Reason;
+import org.bowline.api.RefusedException;
 import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
@@ -24,6 +25,7 @@ import org.bowline.kubernetes.client.api.PodSecurity;
  */
 public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
     private static final String NEEDED_BY = "privileged.bowline.io/";
+    private static final int MAX_EDITORS_LENGTH = 400; // characters, in a refusal
 
     /** What an operation does to the level before Helm runs. */
     public enum Change {
@@ -46,7 +48,7 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
                 ApplicationRefusals.UNSUPPORTED,
                 "The chart needs privileged pods, so the editors of the namespace " + namespace
                         + " could become root on the nodes. Choose another namespace, or run kubernetes:kubeconfig-revoke for "
-                        + DisplayName.sanitise(String.join(", ", editorKubeconfigs), 400)));
+                        + DisplayName.sanitise(String.join(", ", editorKubeconfigs), MAX_EDITORS_LENGTH)));
     }
 
     public Optional<Namespace> read() throws IOException {
@@ -58,15 +60,20 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
      * Makes the change, and creates the namespace for it if necessary.
      *
      * @param declared see {@link Allowance#declaresNamespace}
+     * @param editors the kubeconfigs that may edit the namespace
+     * @throws RefusedException if the level would be raised while there are editors; nothing is changed
      */
-    public void apply(Change change, boolean declared) throws IOException {
+    public void apply(Change change, boolean declared, List<String> editors) throws IOException {
         if (change == Change.KEEP) {
             return;
         }
         Optional<Namespace> existing = read();
+        boolean privileged = existing.flatMap(PodSecurity::level).equals(Optional.of(PodSecurity.PRIVILEGED));
+        if (change == Change.RAISE && !privileged) {
+            RefusedException.throwIf(whyNotRaised(release.namespace(), editors));
+        }
         Namespace namespace = existing.isPresent() ? existing.get() : create(declared);
-        boolean raisedByAdmin =
-                PodSecurity.level(namespace).equals(Optional.of(PodSecurity.PRIVILEGED)) && !isNeeded(namespace);
+        boolean raisedByAdmin = privileged && !isNeeded(namespace);
         if (change == Change.RAISE && !raisedByAdmin) {
             namespace.getMetadata().getAnnotations().put(annotation(), "true");
             update(namespace, PodSecurity.PRIVILEGED);
