@@ -97,6 +97,7 @@ public final class Helm {
         rendering.acquireUninterruptibly();
         try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
             byte[] output = template(arguments, input, budget);
+            // A separate pass rejects a malformed or oversized chart before the inspector sends any request.
             Rendered rendered = Rendered.parse(reader(output), input.release().namespace(), budget);
             if (inspector != null) {
                 ChartObject.forEachExceptTests(reader(output), input.release().namespace(), budget, inspector);

@@ -105,7 +105,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             if (resources.size() == MAX_RESOURCES) {
                 throw new YamlException(0, "more than " + MAX_RESOURCES + " objects");
             }
-            Resource resource = resource(object, namespace, budget);
+            Resource resource = resource(chartObject, namespace, budget);
             resources.add(resource);
             if (resource.kind().equals("Secret")) {
                 Set<String> passwords = new HashSet<>();
@@ -136,8 +136,10 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         return new Rendered(resources, all, chartSecrets);
     }
 
-    private static Resource resource(JsonNode object, String defaultNamespace, MemoryBudget budget) throws IOException {
-        ObjectKey key = ObjectKey.of(object, defaultNamespace);
+    private static Resource resource(ChartObject chartObject, String defaultNamespace, MemoryBudget budget)
+            throws IOException {
+        JsonNode object = chartObject.tree();
+        ObjectKey key = chartObject.key();
         String kind = distinctKind(object);
         String namespace = key.namespace();
         String name = key.name();

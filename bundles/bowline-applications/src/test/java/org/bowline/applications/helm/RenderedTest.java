@@ -30,4 +30,17 @@ class RenderedTest {
 
         assertThat(Fixtures.revision(merging, list).rendered().images()).containsExactly("curl", "wget");
     }
+
+    @Test
+    void aDefinitionOfOneMebibyteFitsTheMemoryBudget() {
+        StringBuilder definition =
+                new StringBuilder("kind: CustomResourceDefinition\nmetadata: {name: large}\nspec:\n");
+        for (int field = 0; definition.length() < 1 << 20; field++) {
+            definition.append(
+                    "  field%d:\n    type: string\n    description: %s\n".formatted(field, "word ".repeat(20)));
+        }
+
+        assertThat(Fixtures.revision(definition.toString()).rendered().resources())
+                .hasSize(1);
+    }
 }
