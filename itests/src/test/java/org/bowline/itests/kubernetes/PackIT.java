@@ -83,6 +83,12 @@ class PackIT {
                 kind: Pod
                 metadata: {name: test, annotations: {helm.sh/hook: test}}
                 spec: {containers: [{image: only-for-tests}]}
+                {{- if .Values.merging }}
+                ---
+                kind: Pod
+                metadata: {name: merging, annotations: {helm.sh/hook: test}}
+                spec: {containers: [{<<: {name: check}, image: curl}]}
+                {{- end }}
                 """);
     }
 
@@ -100,6 +106,15 @@ class PackIT {
                         .lines())
                 .containsExactly(
                         registry + "/web:1", registry + "/web@" + imageDigest, "docker.io/library/migrate:latest");
+    }
+
+    /** A plan cannot be sure that Helm reads such a pod as a test, so it requires the image. */
+    @Test
+    void includesTheImageOfATestWithAMergeKey() throws Exception {
+        String images =
+                run(0, "bowline pack shop --list-images --set merging=true").output();
+
+        assertThat(images.lines()).contains("docker.io/library/curl:latest");
     }
 
     @Test
