@@ -187,6 +187,31 @@ class ClusterUiIT {
 
     @Test
     @Order(5)
+    void aStolenHostIsReplacedAndTheManualStepsAreListed() throws Exception {
+        Agent gamma = site.start(TestAgents.agent("gamma", AgentFiles.hash(PASSWORD)));
+        gamma.awaitReady();
+        Site.link(gamma, Site.token(alpha), Site.TIMEOUT);
+        ClusterCalls.create(alpha, "", List.of(alpha), List.of(gamma));
+
+        a.choose("gamma", "Replace");
+        a.pick("Replace with", "beta");
+        a.tick("The host was stolen");
+        a.see("Disconnect gamma from the network");
+        a.look("node-stolen");
+        a.press("Confirm");
+
+        a.seeRow("beta", "Worker", "Running");
+        a.seeNoRow("gamma");
+        a.see("After the theft", "Change the passwords of the group's users");
+        a.look("cluster-after-theft");
+        Site.awaitHosts(alpha, 2, Site::synced, "only alpha and beta", Site.TIMEOUT);
+        a.press("Delete");
+        a.press("Confirm");
+        a.see("No cluster yet");
+    }
+
+    @Test
+    @Order(6)
     void anotherHostIsRebootedFromTheLeader() throws Exception {
         FakeSystemd systemd = new FakeSystemd(system);
         a.menu("Linked Edge Hosts");
