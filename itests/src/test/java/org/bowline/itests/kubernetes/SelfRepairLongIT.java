@@ -193,7 +193,7 @@ class SelfRepairLongIT extends KubernetesScenario {
             configure("kubelet-flags", "--nonsense=1");
             awaitProblem("reverted on edge-1", "unknown flag: --nonsense");
 
-            configure("kubelet-flags", "--max-pods=-1");
+            configure("kubelet-flags", "--image-gc-high-threshold=200");
             awaitProblem("reverted on edge-1", "kubelet exited");
 
             configure("kubelet-flags", "");
