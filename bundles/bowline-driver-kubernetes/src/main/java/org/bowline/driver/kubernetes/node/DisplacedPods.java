@@ -83,6 +83,8 @@ final class DisplacedPods {
     }
 
     private @Nullable Snapshot before; // null outside a trial
+    private boolean resized; // whether the node's capacity differs from that before the trial
+    private boolean readmitted;
 
     static Snapshot read(NodeHttpClient api, String node) throws IOException {
         Node object = api.get("/api/v1/nodes/" + node, Node.class)
@@ -103,6 +105,8 @@ final class DisplacedPods {
     void track(boolean trial, Source node) throws IOException {
         if (!trial) {
             before = null;
+            resized = false;
+            readmitted = false;
         } else if (before == null) {
             before = node.read();
         }
@@ -114,8 +118,8 @@ final class DisplacedPods {
             return Optional.empty();
         }
         Snapshot now = node.read();
-        // Otherwise, a missing pod has probably been deleted for another reason.
-        boolean resized = !now.allocatable().equals(before.allocatable());
+        // Without a new capacity, a missing pod has probably been deleted for another reason.
+        resized = !now.allocatable().equals(before.allocatable());
         return before.pods().stream()
                 .filter(Pod::runs)
                 .flatMap(pod ->
@@ -123,6 +127,20 @@ final class DisplacedPods {
                                 .or(() -> resized ? absence(pod, now.pods()) : Optional.empty())
                                 .stream())
                 .findFirst();
+    }
+
+    /**
+     * Returns whether the kubelet must be restarted, which is the case once in a trial that has changed the capacity. A
+     * starting kubelet admits its pods against the capacity in the Node object, which it may not have updated yet. The
+     * pods would then survive the trial, and be rejected at the next reboot or key rotation, on all nodes.
+     */
+    boolean needsReadmission() {
+        return resized && !readmitted;
+    }
+
+    /** Records that the kubelet was stopped for a {@linkplain #needsReadmission readmission}. */
+    void onReadmission() {
+        readmitted = true;
     }
 
     private static Optional<String> absence(Pod earlier, List<Pod> now) {

@@ -50,6 +50,24 @@ class DisplacedPodsTest {
     }
 
     @Test
+    void theKubeletAdmitsItsPodsAgainOnceInEachTrialThatChangesTheCapacity() throws IOException {
+        Pod web = pod("web-a", "ReplicaSet", RUNNING);
+        for (String next : List.of("50", "1")) {
+            find(web);
+            assertThat(displaced.needsReadmission()).isFalse();
+
+            capacity = next;
+            find(web);
+            assertThat(displaced.needsReadmission()).isTrue();
+
+            displaced.onReadmission();
+            find(web);
+            assertThat(displaced.needsReadmission()).isFalse();
+            displaced.track(false, node(web));
+        }
+    }
+
+    @Test
     void reportsAPodThatTheKubeletHasRejected() throws IOException {
         begin(pod("web-a", "ReplicaSet", RUNNING));
 
