@@ -12,7 +12,7 @@ _bowline() {
         [pack]="--arch --cni-version --containerd-version --coredns-version --etcd-version --from --helm-version --help
             --mirror --output --pause-version --runc-version --traefik-version -o"
         [manage-host]="--force --help --off"
-        [deploy]="--first --help --key --max-failures --name --sequence --version --wait --yes -y"
+        [deploy]="--accept --first --help --key --max-failures --name --sequence --version --wait --yes -y"
     )
     [[ $prev != --base ]] || { _filedir -d; return; }
     for ((i = 1; i < cword; i++)); do

@@ -143,6 +143,21 @@ class PluginSlowIT {
 
     @Test
     @Order(5)
+    void anotherSignerNeedsConsent() throws Exception {
+        run("keygen", files.resolve("successor").toString());
+        for (Agent agent : site.group()) {
+            Files.copy(files.resolve("successor.pem"), agent.base().resolve("etc/publishers/successor.pem"));
+        }
+        String command =
+                "deploy --key %s --name hello --version 1.1.0 -y %s".formatted(files.resolve("successor.key"), JAR);
+
+        assertThat(Shell.run(a, "", command.split(" ")).errors()).contains("signer-change");
+
+        run((command + " --accept signer-change").split(" "));
+    }
+
+    @Test
+    @Order(6)
     void aPluginCanBeRemoved() throws Exception {
         run("update:remove hello --wait 600 -y".split(" "));
 
@@ -154,7 +169,7 @@ class PluginSlowIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void aPluginReplacesTheTransportAndIsRolledBack() throws Exception {
         deploy("--replaces", "bowline-transport-tls", TRANSPORT_JAR.toString());
 

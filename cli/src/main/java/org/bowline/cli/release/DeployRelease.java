@@ -48,9 +48,9 @@ final class DeployRelease implements OfflineCommand {
               --wait SECONDS         How long to wait for the rollout (default: 600; use 0 to skip waiting)
               -y, --yes              Skip the confirmation prompt
 
-            Also accepts --first and --max-failures (see update:apply), and all options of bowline release
-            except -o. Exit codes: 0 installed on all hosts, 5 refused or rolled back, 8 still in progress,
-            9 stopped or not installed on all hosts. See bowline --help for the others.
+            Also takes --accept, --first and --max-failures (see update:apply), and all options of
+            bowline release except -o. Exit codes: 0 installed on all hosts, 5 refused or rolled back, 8 still
+            in progress, 9 stopped or not installed on all hosts. See bowline --help for the others.
             """;
     }
 
@@ -85,7 +85,8 @@ final class DeployRelease implements OfflineCommand {
             case "--key" -> keyFile = line.input(line.value(argument));
             case "--wait" -> wait = line.value(argument);
             case "-y", "--yes" -> applyOptions.add(argument);
-            case "--first", "--max-failures" -> applyOptions.addAll(List.of(argument, line.value(argument)));
+            case "--accept", "--first", "--max-failures" ->
+                applyOptions.addAll(List.of(argument, line.value(argument)));
             case "-o", "--output" ->
                 throw line.usageError("deploy does not write a file; use bowline release for that");
             default -> contents.parse(argument, line);

@@ -45,12 +45,15 @@ class DeployReleaseTest {
         Cli.run("release", "--name", "com.example.a", "--version", "1.2.0", "--sequence", 5, "-o", byHand, jar);
         Cli.run("sign", "--key", folder.resolve("acme.key"), byHand);
 
-        assertThat(deploy("1.2.0", "--first", "beta", "-y").code()).isZero();
+        assertThat(deploy("1.2.0", "--first", "beta", "--accept", "signer-change", "-y")
+                        .code())
+                .isZero();
 
         assertThat(added).hasSameBinaryContentAs(byHand);
         assertThat(Path.of(commands.get(1).get(1))).doesNotExist();
         assertThat(String.join(" ", commands.get(2)))
-                .isEqualTo("update:apply sha256:" + Sha256.hex(byHand) + " --wait 600 --first beta -y");
+                .isEqualTo("update:apply sha256:" + Sha256.hex(byHand)
+                        + " --wait 600 --first beta --accept signer-change -y");
     }
 
     @Test
