@@ -112,7 +112,7 @@ function Trusted({ publishers }: { publishers: Publisher[] }) {
   if (publishers.length === 0) return null;
   return (
     <p class="hint inset table-foot">
-      This host trusts{' '}
+      For releases, this host trusts{' '}
       {publishers.map((publisher, index) => (
         <>
           {index > 0 && ', '}

@@ -16,7 +16,7 @@ record Cause(Rank rank, String reason, String fix) {
                 Rank.HOST,
                 host + " is unreachable" + consequence,
                 "Check the power and the network of " + host
-                        + ". If it is lost for good, restore its volumes, and replace or remove the node.");
+                        + ". If it is lost for good, replace the node, or restore its volumes and remove it.");
     }
 
     /** Returns whether the pod itself is broken, as opposed to slow or on a lost host. */
