@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.bowline.itests.scale.ComponentDescriptor.Need;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.ComponentContext;
 
 /**
@@ -28,7 +29,11 @@ import org.osgi.service.component.ComponentContext;
  */
 final class ComponentWiring {
     /** A registered service and the component or object that registered it. */
-    private record Offer(String type, Object service, Object origin) {}
+    private record Offer(String type, Object service, Object origin, ServiceReference<?> reference) {
+        Offer(String type, Object service, Object origin) {
+            this(type, service, origin, FrameworkProxies.newReference());
+        }
+    }
 
     private record Running(ComponentDescriptor descriptor, Object component) {}
 
@@ -109,10 +114,11 @@ final class ComponentWiring {
 
     synchronized void offer(String type, Object service) throws IOException {
         Object wrapped = wrappers.getOrDefault(type, UnaryOperator.identity()).apply(service);
-        offers.add(new Offer(type, wrapped, service));
+        Offer offer = new Offer(type, wrapped, service);
+        offers.add(offer);
         for (Running one : running) {
             for (Need need : needs(one, type)) {
-                take(one.component, need, need.bind(), wrapped);
+                take(one.component, need, need.bind(), offer);
             }
         }
     }
@@ -123,7 +129,7 @@ final class ComponentWiring {
             offers.remove(gone);
             for (Running one : running) {
                 for (Need need : needs(one, gone.type)) {
-                    take(one.component, need, need.unbind(), gone.service);
+                    take(one.component, need, need.unbind(), gone);
                 }
             }
         }
@@ -148,10 +154,11 @@ final class ComponentWiring {
     }
 
     private List<Object> services(String type) {
-        return offers.stream()
-                .filter(offer -> offer.type.equals(type))
-                .map(Offer::service)
-                .toList();
+        return offersOf(type).stream().map(Offer::service).toList();
+    }
+
+    private List<Offer> offersOf(String type) {
+        return offers.stream().filter(offer -> offer.type.equals(type)).toList();
     }
 
     private void start(ComponentDescriptor descriptor) throws IOException {
@@ -160,8 +167,8 @@ final class ComponentWiring {
         Object component = construct(descriptor, values);
         for (Need need : descriptor.needs()) {
             if (need.parameter() < 0) {
-                for (Object service : services(need.type())) {
-                    take(component, need, need.bind(), service);
+                for (Offer offer : offersOf(need.type())) {
+                    take(component, need, need.bind(), offer);
                 }
             }
         }
@@ -213,15 +220,18 @@ final class ComponentWiring {
     }
 
     /** Binds or unbinds a service, by method or field injection. */
-    private void take(Object component, Need need, String method, Object service) throws IOException {
+    private void take(Object component, Need need, String method, Offer offer) throws IOException {
         if (!method.isEmpty()) {
             Method found = declared(component, method);
-            invoked(() -> found.invoke(component, service));
+            Object[] arguments = Arrays.stream(found.getParameterTypes())
+                    .map(type -> type == ServiceReference.class ? offer.reference : offer.service)
+                    .toArray();
+            invoked(() -> found.invoke(component, arguments));
         } else if (!need.field().isEmpty()) {
             List<Object> all = services(need.type());
             invoked(() -> {
                 Field field = component.getClass().getDeclaredField(need.field());
-                open(field).set(component, need.many() ? all : service);
+                open(field).set(component, need.many() ? all : offer.service);
                 return component;
             });
         }

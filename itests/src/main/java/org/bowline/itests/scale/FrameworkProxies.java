@@ -58,13 +58,18 @@ final class FrameworkProxies {
         });
     }
 
-    /** Returns null if there is no such service. The reference is a placeholder: callers only test it for null. */
+    /** Returns null if there is no such service. Callers only test the result for null. */
     private static @Nullable Object reference(ComponentWiring wiring, Class<?> type) {
-        return wiring.find(type).isEmpty()
-                ? null
-                : proxy(ServiceReference.class, (self, method, arguments) -> {
-                    throw unknown(method.getName());
-                });
+        return wiring.find(type).isEmpty() ? null : newReference();
+    }
+
+    /** Returns a reference that has only an identity, which is all that the whiteboards use. */
+    static ServiceReference<?> newReference() {
+        return proxy(ServiceReference.class, (self, method, arguments) -> switch (method.getName()) {
+            case "hashCode" -> System.identityHashCode(self);
+            case "equals" -> self == arguments[0];
+            default -> throw unknown(method.getName());
+        });
     }
 
     /** Returns a Configuration Admin service that forwards configurations to the wiring. */
