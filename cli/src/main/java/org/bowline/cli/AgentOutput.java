@@ -1,5 +1,6 @@
 package org.bowline.cli;
 
+import java.util.List;
 import java.io.EOFException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -17,26 +18,36 @@ final class AgentOutput {
     private final AgentConnection wire;
     private final StandardInput input;
     private final OutputStream out;
+    private final Resumption resumption;
     private final FileOutputStream error = new FileOutputStream(FileDescriptor.err);
 
     /**
      * @param input notified whenever the agent requests standard input
      * @param out receives the command's standard output
      */
-    AgentOutput(AgentConnection wire, StandardInput input, OutputStream out) {
+    AgentOutput(AgentConnection wire, StandardInput input, OutputStream out, Resumption resumption) {
+        this.resumption = resumption;
         this.out = out;
         this.wire = wire;
         this.input = input;
     }
 
-    /** Copies the output, and returns the exit code. */
+    /**
+     * Copies the output, and returns the exit code.
+     *
+     * @throws IOException if the connection fails, or if it ends and the command can be resumed
+     */
     int run() throws IOException {
         NamedThreads.start("bowline-input", input);
         while (true) {
             ShellFrame frame;
             try {
                 frame = wire.read();
-            } catch (EOFException e) { // the terminal may still be in raw mode, hence the \r
+            } catch (EOFException e) {
+                if (resumption.isPossible()) {
+                    throw e;
+                }
+                // The terminal may still be in raw mode, hence the \r.
                 System.err.println("bowline: lost the connection to the agent; it was killed or is being replaced.\r");
                 System.err.println("Operations in progress continue. When the agent is back, run: bowline op:list\r");
                 return ExitCode.NO_AGENT;
@@ -60,6 +71,8 @@ final class AgentOutput {
                 input.request(1);
             } else if (type == ShellFrame.QUIET) {
                 input.hide();
+            } else if (type == ShellFrame.RESUME) {
+                resumption.offer(List.of(new String(bytes, StandardCharsets.UTF_8).split("\0")));
             } else if (type == ShellFrame.FILE) {
                 return input.replaceBy(new String(bytes, StandardCharsets.UTF_8));
             }

@@ -1,5 +1,6 @@
 package org.bowline.cli;
 
+import java.time.Duration;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
@@ -29,7 +30,7 @@ final class InteractiveClient {
             watchSize();
             StandardInput keys = new StandardInput(wire, terminal, Map.of());
             keys.request(Integer.MAX_VALUE); // an interactive session never requests input explicitly
-            return new AgentOutput(wire, keys, out).run();
+            return new AgentOutput(wire, keys, out, new Resumption(Duration.ZERO)).run();
         } finally {
             terminal.restore();
         }

@@ -62,9 +62,9 @@ public final class Main {
     }
 
     private static int send(Arguments arguments, List<String> command, OutputStream out) {
-        return arguments.host().isEmpty()
-                ? connect(arguments.base(), command, out)
-                : RemoteClient.run(arguments.host(), command, out);
+        AgentClient agent =
+                arguments.host().isEmpty() ? new LocalClient(arguments.base()) : new RemoteClient(arguments.host());
+        return new Resumption(Resumption.RESTART_TIMEOUT).run(agent, command, out);
     }
 
     /** Release commands run in the client, because the publisher's key is stored on the client's machine. */
@@ -80,60 +80,11 @@ public final class Main {
         return word.equals("verify") || word.equals("list") || word.equals("extract") || word.startsWith("-");
     }
 
-    private static int connect(Path base, List<String> command, OutputStream out) {
-        Path socket = base.resolve("run").resolve("shell.sock");
-        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            return runSession(new AgentConnection(channel), command, out);
-        } catch (AccessDeniedException e) {
-            return refused(socket);
-        } catch (SocketException e) {
-            return String.valueOf(e.getMessage()).contains("denied") ? refused(socket) : missing(socket, e);
-        } catch (IOException | IllegalArgumentException e) {
-            return missing(socket, e);
-        }
-    }
-
-    private static int runSession(AgentConnection wire, List<String> requested, OutputStream out) throws IOException {
-        Terminal terminal = Terminal.ofProcess();
-        List<String> command = requested;
-        if (command.isEmpty() && !(terminal.input && terminal.output)) {
-            command = script();
-            if (command.isEmpty()) {
-                return 0;
-            }
-        }
-        return command.isEmpty()
-                ? new InteractiveClient(wire, terminal).run(out)
-                : runCommand(wire, terminal, command, out);
-    }
-
     /** Returns the command's exit code. Ctrl-C terminates this process, and the agent then interrupts the command. */
-    static int runCommand(AgentConnection wire, Terminal terminal, List<String> command, OutputStream out)
+    static int runCommand(
+            AgentConnection wire, Terminal terminal, List<String> command, OutputStream out, Resumption resumption)
             throws IOException {
         wire.hello(ClientHello.of(terminal, 0, 0, command)); // only interactive sessions use the size
-        return new AgentOutput(wire, new StandardInput(wire, terminal, NamedFiles.of(command)), out).run();
-    }
-
-    /** Reads the commands to run from standard input. Used when there is no terminal. */
-    private static List<String> script() throws IOException {
-        String text = new String(System.in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        return text.isEmpty() ? List.of() : List.of(text);
-    }
-
-    private static int refused(Path socket) {
-        System.err.println("bowline: permission denied: cannot open " + socket);
-        System.err.println("Run the command as root or as the agent's user.");
-        return NOT_ALLOWED;
-    }
-
-    private static int missing(Path socket, Exception cause) {
-        Path directory = socket.getParent();
-        if (directory != null && Files.isDirectory(directory) && !Files.isExecutable(directory)) {
-            return refused(socket);
-        }
-        for (String line : ShellDiagnosis.of(socket, String.valueOf(cause.getMessage()))) {
-            System.err.println(line);
-        }
-        return NO_AGENT;
+        return new AgentOutput(wire, new StandardInput(wire, terminal, NamedFiles.of(command)), out, resumption).run();
     }
 }

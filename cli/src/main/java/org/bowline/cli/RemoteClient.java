@@ -26,31 +26,32 @@ import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 
 /** Runs a command on a remote agent, over its REST port. The agent's certificate is pinned on first use. */
-final class RemoteClient {
+final class RemoteClient implements AgentClient {
     private static final int TIMEOUT =
             20_000; // milliseconds, for connecting and for each read until the command starts
     private static final int KEEP_ALIVE = 10_000; // milliseconds; the agent closes a connection after 60 s of silence
 
-    private RemoteClient() {}
+    private final String name;
 
-    /** Runs the command, and returns its exit code. */
-    static int run(String name, List<String> command, OutputStream out) {
-        try {
-            if (command.isEmpty()) {
-                throw new CliException(
-                        ExitCode.USAGE,
-                        "--host needs a command; it cannot open an interactive session\nTry: bowline --host " + name
-                                + " help");
-            }
-            KnownHost host = KnownHost.named(name);
-            String given = Objects.requireNonNullElse(System.getenv("BOWLINE_TOKEN"), "");
-            try (HttpChannel channel = open(host, host.token().isEmpty() ? given : host.token(), false)) {
-                AgentConnection wire = new AgentConnection(channel);
-                NamedThreads.start("bowline-keep-alive", () -> keepAlive(wire));
-                return Main.runCommand(wire, Terminal.ofProcess(), command, out);
-            }
-        } catch (IOException e) {
-            return failed(name, e);
+    /** @param name a name that {@code bowline login} has saved, or an address */
+    RemoteClient(String name) {
+        this.name = name;
+    }
+
+    @Override
+    public int run(List<String> command, OutputStream out, Resumption resumption) throws IOException {
+        if (command.isEmpty()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "--host needs a command; it cannot open an interactive session\nTry: bowline --host " + name
+                            + " help");
+        }
+        KnownHost host = KnownHost.named(name);
+        String given = Objects.requireNonNullElse(System.getenv("BOWLINE_TOKEN"), "");
+        try (HttpChannel channel = open(host, host.token().isEmpty() ? given : host.token(), false)) {
+            AgentConnection wire = new AgentConnection(channel);
+            NamedThreads.start("bowline-keep-alive", () -> keepAlive(wire));
+            return Main.runCommand(wire, Terminal.ofProcess(), command, out, resumption);
         }
     }
 
@@ -69,7 +70,7 @@ final class RemoteClient {
                     "Token saved in " + host.file() + ". Try: bowline --host " + words.get(0) + " host:list");
             return 0;
         } catch (IOException e) {
-            return failed(words.get(0), e);
+            return new RemoteClient(words.get(0)).report(e);
         }
     }
 
@@ -83,7 +84,8 @@ final class RemoteClient {
         return line == null ? "" : line.strip();
     }
 
-    private static int failed(String name, IOException cause) {
+    @Override
+    public int report(IOException cause) {
         if (cause instanceof CliException known) {
             return known.report(System.err);
         }
@@ -188,7 +190,7 @@ final class RemoteClient {
                 wire.send(ShellFrame.KEEP_ALIVE, new byte[0], 0);
             }
         } catch (IOException | InterruptedException e) {
-            // The reader thread will report the error and terminate the process.
+            // The reader thread reports the error.
             Thread.currentThread().interrupt();
         }
     }

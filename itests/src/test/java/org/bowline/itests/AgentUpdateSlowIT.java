@@ -122,8 +122,10 @@ class AgentUpdateSlowIT {
     @Test
     @Order(5)
     void aRollbackRestoresTheOldAgentWithItsModuleAndKeepsNewerData() throws Exception {
-        Rollouts.done(rollouts.ended(rollouts.rollBack()));
+        Shell.Outcome waited = Shell.run(leader, "", "update:rollback", "-y");
 
+        assertThat(waited.exitCode()).as(waited.errors()).isZero();
+        assertThat(waited.errors()).contains("The agent is restarting");
         site.awaitReady();
         assertThat(site.versionMismatch(API, TestAgents.product())).isEmpty();
         assertThat(site.versionMismatch(MODULE, NEXT_MODULE)).isEmpty();

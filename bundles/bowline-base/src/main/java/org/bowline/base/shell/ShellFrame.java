@@ -50,6 +50,12 @@ public record ShellFrame(char type, byte[] bytes) {
     /** Asks a single-command client to turn off terminal echo because the user is about to type a secret. */
     public static final char QUIET = 'Q';
 
+    /**
+     * Names a command that continues the current one if the connection ends without {@link #EXIT}. Its words are
+     * separated by zero bytes.
+     */
+    public static final char RESUME = 'C';
+
     /** The server's last frame, which contains the four-byte exit code. */
     public static final char EXIT = 'X';
 

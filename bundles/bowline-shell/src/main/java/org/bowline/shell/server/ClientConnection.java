@@ -118,7 +118,9 @@ final class ClientConnection implements Closeable {
     /** Notifies the client that the shell is stopping, if the client has a running session. Never blocks. */
     void stop() {
         ClientSession started = session;
-        if (started != null) {
+        if (started != null && started.isResumable()) {
+            writer.endWithoutExitCode();
+        } else if (started != null) {
             boolean raw = started instanceof InteractiveSession; // a raw terminal needs explicit carriage returns
             writer.end(raw ? "\r\n" + SHUTDOWN_NOTICE.replace("\n", "\r\n") : SHUTDOWN_NOTICE, BowlineCommand.TIMEOUT);
         }

@@ -24,6 +24,11 @@ interface ClientSession extends ShellClient {
     /** Called when the terminal is resized. Only interactive sessions need this. */
     default void window(int columns, int rows) {}
 
+    /** Whether the client continues automatically once the agent is back. Called from any thread. */
+    default boolean isResumable() {
+        return false;
+    }
+
     /** Makes {@link #run} return. Called when the client disconnects or the agent stops. */
     void hangUp();
 

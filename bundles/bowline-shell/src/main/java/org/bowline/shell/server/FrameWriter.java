@@ -64,6 +64,15 @@ final class FrameWriter implements Runnable {
         }
     }
 
+    /** Like {@link #end}, but sends nothing more, which makes the client reconnect. */
+    synchronized void endWithoutExitCode() {
+        if (!ended && !disconnected) {
+            ended = true;
+            queue.add(HANG_UP);
+            space.release();
+        }
+    }
+
     /** Discards the queued frames and makes further writes fail. */
     synchronized void hangUp() {
         disconnected = true;

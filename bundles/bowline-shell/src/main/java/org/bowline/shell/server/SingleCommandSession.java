@@ -50,6 +50,8 @@ final class SingleCommandSession implements ClientSession {
     private final FrameOutput binary;
     private final Semaphore idle = new Semaphore(1); // held while a remote client's command is running
     private volatile List<String> unaudited = List.of(); // a read-only command that has not been audited yet
+    private volatile List<String> onlyCommand = List.of(); // empty for a script, a pipe or one of Karaf's commands
+    private volatile boolean resumable;
     private volatile boolean sendsFile;
     private volatile int code; // the exit code of the most recently finished job in the command line
 
@@ -97,6 +99,9 @@ final class SingleCommandSession implements ClientSession {
         List<String> words = hello.interactive() ? List.of("") : commands.join(hello.command());
         commands.await(words.get(0));
         configure(session, commands);
+        if (commands.find(words.get(0)).isPresent()) {
+            onlyCommand = words;
+        }
         if (client.remote()) {
             return executeRemote(words);
         }
@@ -269,6 +274,20 @@ final class SingleCommandSession implements ClientSession {
     @Override
     public void hideInput() {
         writer.put(ShellFrame.of(ShellFrame.QUIET, ""));
+    }
+
+    @Override
+    public void resumeWith(List<String> command) {
+        if (!onlyCommand.isEmpty()) {
+            List<String> words = onlyCommand.get(0).equals(command.get(0)) ? onlyCommand : command;
+            writer.put(ShellFrame.of(ShellFrame.RESUME, String.join("\0", words)));
+            resumable = true;
+        }
+    }
+
+    @Override
+    public boolean isResumable() {
+        return resumable;
     }
 
     @Override

@@ -84,6 +84,7 @@ public final class UpdateStatusCommand extends ListingCommand {
     private int follow(CommandOutput out, Duration limit) throws Exception {
         long end = System.nanoTime() + limit.toNanos();
         RolloutFollower follower = new RolloutFollower(out, services());
+        follower.resumeAfterRestart(limit);
         new ServiceWait<>(services(), Updates.class, Updates::watch)
                 .until(
                         updates -> updates.view().rollout().isPresent(),

@@ -83,6 +83,18 @@ public final class CommandOutput {
         return process == null || process.isTty(stream);
     }
 
+    /**
+     * Keeps the user's wait going if this agent restarts. The client then reconnects and runs the given command, whose
+     * exit code counts. A script or an interactive session ends as usual. Never blocks for long.
+     *
+     * @param command the words of a command that changes nothing, such as {@code update:status --wait 600}. If the
+     *     running command has the same name, it is repeated with its own options
+     * @since 1.1
+     */
+    public void resumeWith(String... command) {
+        client.resumeWith(List.of(command));
+    }
+
     /** Returns the user running the command, for the audit log. */
     public Actor actor() {
         return new Actor(session.get("USER") instanceof String user ? user : "local", "shell");

@@ -1,5 +1,6 @@
 package org.bowline.spi.shell;
 
+import java.util.List;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;
@@ -65,4 +66,12 @@ public interface ShellClient {
 
     /** Turns off echo in the client's terminal for the rest of the command. */
     default void hideInput() {}
+
+    /**
+     * Names a read-only command that the client runs instead of the current one if the agent restarts. Only a client
+     * that runs a single command does so.
+     *
+     * @since 1.1
+     */
+    default void resumeWith(List<String> command) {}
 }
