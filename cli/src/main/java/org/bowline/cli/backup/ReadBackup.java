@@ -33,6 +33,10 @@ public final class ReadBackup implements OfflineCommand {
 
               --key KEY             The file with the private key; omit it if the backup is not encrypted
               -o, --output OUTPUT   The file to create, which only you can read
+
+            Examples:
+              bowline backup verify site.age --key backup.key
+              bowline backup extract site.age --key backup.key shop/data etc/shop.conf -o shop.conf
             """;
 
     private final List<String> operands = new ArrayList<>();

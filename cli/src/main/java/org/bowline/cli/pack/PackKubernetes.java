@@ -61,6 +61,9 @@ final class PackKubernetes {
             %s
             To choose another version of a component, use an option such as --etcd-version V.
             To download through a proxy, set HTTPS_PROXY, and NO_PROXY for exceptions.
+
+            Example:
+              bowline pack kubernetes 1.34.3
             """.formatted(OLDEST_MINOR, table());
     }
 

@@ -42,6 +42,10 @@ final class PackOptions {
               --helm FILE              The Helm program (default: helm on the PATH)
 
             You can repeat -f, --set, --image, --platform, --have, --mirror and --plain-http.
+
+            Examples:
+              bowline pack ./charts/shop
+              bowline pack ./charts/shop --have shop-1.0.0.tar --key acme.key
             """;
 
     private static final String HOST = "[a-zA-Z0-9][a-zA-Z0-9.-]*(:\\d{1,5})?";

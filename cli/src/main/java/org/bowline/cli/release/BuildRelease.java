@@ -67,6 +67,9 @@ final class BuildRelease implements OfflineCommand {
               --replaces FEATURE     Replace FEATURE with the release's only feature
               --agent-dir DIR        Include a whole agent from a freshly unpacked installation directory.
                                      The agents then restart one at a time.
+
+            Example:
+              bowline release --name hello --version 1.0.0 --sequence 1 -o hello.release hello.jar
             """;
     }
 

@@ -51,6 +51,9 @@ final class DeployRelease implements OfflineCommand {
             Also takes --accept, --first and --max-failures (see update:apply), and all options of
             bowline release except -o. Exit codes: 0 installed on all hosts, 5 refused or rolled back, 8 still
             in progress, 9 stopped or not installed on all hosts. See bowline --help for the others.
+
+            Example:
+              bowline --host edge-1 deploy --key acme.key hello.jar
             """;
     }
 

@@ -22,6 +22,9 @@ final class Keygen implements OfflineCommand {
             Generates a publisher's Ed25519 key pair. PUBLISHER.key signs code and should be kept
             offline. Install PUBLISHER.pem on each host, so that the host can verify the signatures.
             Existing files are never overwritten.
+
+            Example:
+              bowline keygen acme
             """;
     }
 

@@ -29,10 +29,14 @@ final class ShowRelease implements OfflineCommand {
             Usage: bowline show [--publishers DIR] FILE       (or: bowline inspect)
             Shows the contents and signatures of a release or an application package, and verifies the
             digests of its files. For a split package, specify the first part.
-                For a Kubernetes bundle or a provider, shows the signatures and checks that they match the file.
+            For a Kubernetes bundle or a provider, shows the signatures and checks that they match the file.
 
               --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with code 5
                                  if none of these publishers signed the file.
+
+            Examples:
+              bowline show shop-1.0.0.tar
+              bowline show --publishers /etc/bowline/publishers hello.release
             """;
     }
 

@@ -21,6 +21,9 @@ final class SignRelease implements OfflineCommand {
 
               --key FILE           The private key from bowline keygen (Ed25519, unencrypted PKCS#8 PEM)
               -o, --output FILE    The file to write (default: overwrite the input)
+
+            Example:
+              bowline sign --key acme.key shop-1.0.0.tar
             """;
     }
 

@@ -243,12 +243,12 @@ class RefusalsTest {
     }
 
     @Test
-    void everyCommandHasHelp() {
-        for (String command : List.of("keygen", "release", "sign", "show", "inspect")) {
+    void everyCommandHasHelpWithAnExample() {
+        for (String command : List.of("keygen", "release", "sign", "show", "deploy", "pack", "backup")) {
             Cli help = Cli.run(command, "--help");
 
             assertThat(help.code()).isZero();
-            assertThat(help.out()).startsWith("Usage: bowline ");
+            assertThat(help.out()).startsWith("Usage: bowline ").containsPattern("Examples?:\n  bowline .*" + command);
         }
     }
 
