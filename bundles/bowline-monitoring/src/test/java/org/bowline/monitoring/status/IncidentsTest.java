@@ -86,11 +86,10 @@ class IncidentsTest {
                 .containsExactly(List.of("The API is unavailable", "The shop is unknown"));
     }
 
-    @Test
-    void aLostHostDoesNotHideAFailedNode() {
-        ClusterView.Node failed = new ClusterView.Node(
+    private static ClusterView.Node failedNode(String name) {
+        return new ClusterView.Node(
                 FakeClusters.ALPHA,
-                "alpha",
+                name,
                 "192.0.2.1",
                 NodeRole.WORKER,
                 ClusterView.NodeState.FAILED,
@@ -100,6 +99,20 @@ class IncidentsTest {
                 Optional.empty(),
                 false,
                 Optional.empty());
+    }
+
+    @Test
+    void severalFailedNodesAreOneIncident() {
+        List<ClusterView.Node> failed = List.of(failedNode("alpha"), failedNode("gamma"));
+
+        assertThat(new Incidents(List.of(), failed, Optional.empty(), List.of()).list())
+                .singleElement()
+                .satisfies(incident -> assertThat(incident.title()).contains("alpha", "gamma", "have failed"));
+    }
+
+    @Test
+    void aLostHostDoesNotHideAFailedNode() {
+        ClusterView.Node failed = failedNode("alpha");
         Finding lost = kubernetes(LOST_HOST.reason("beta is unreachable", ""), false);
 
         assertThat(new Incidents(List.of(LOST), List.of(failed), Optional.empty(), List.of(lost)).list())
