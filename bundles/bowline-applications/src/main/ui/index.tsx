@@ -174,7 +174,8 @@ const HELP = {
 const CHART = /^bowline\.local\/charts\/([^:]+):(.+)$/;
 
 /** Offers each chart in an upload. The page decides between an installation and an upgrade. */
-function offers(item: ContentItem) {
+function offers(item: ContentItem, clusters: ClusterView | null) {
+  const blocked = clusters?.cluster ? undefined : 'You can install it once the cluster has been created.';
   return item.images
     .flatMap((image) => image.names)
     .flatMap((name) => {
@@ -182,7 +183,7 @@ function offers(item: ContentItem) {
       if (!chart) return [];
       const version = tag.replace('_', '+');
       const page = `/applications?install=${encodeURIComponent(`${chart}:${version}`)}`;
-      return [{ what: `${chart} ${version}`, action: `Install ${chart} ${version}`, page }];
+      return [{ what: `${chart} ${version}`, action: `Install ${chart} ${version}`, page, blocked }];
     });
 }
 

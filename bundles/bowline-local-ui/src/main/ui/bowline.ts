@@ -35,7 +35,6 @@ export { PlanView } from './parts/PlanView';
 export { StatusAge } from './parts/StatusAge';
 export { Table } from './parts/Table';
 export { go, replace, useQuery } from './router';
-export { upload } from './tus';
 
 /** The current state of this host and its group. */
 export function useAgent() {

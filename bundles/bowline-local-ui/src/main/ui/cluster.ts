@@ -50,3 +50,6 @@ export const leads = (node: ClusterNode) =>
 export function degradedWord(cluster: ClusterDetails): string {
   return cluster.health?.state === 'down' ? 'Down' : 'Degraded';
 }
+
+/** Returns whether a cluster or a provider runs Kubernetes. */
+export const isKubernetes = (one: { driver: string } | null | undefined) => one?.driver === 'kubernetes';

@@ -1,5 +1,6 @@
 /** A module's additions to the Local UI: the default export of its `index.js`. See docs/ui-extensions.md. */
 import type { ComponentType } from 'preact';
+import type { ClusterView } from 'rest';
 import type { ContentItem } from './api';
 import type { IconName } from './parts/Icon';
 
@@ -15,7 +16,7 @@ export interface Extension {
   /** Shown in each row of the Cluster page's table of nodes. */
   nodeDetails?: NodeDetails[];
   /** Recognises an uploaded file, and returns what the user can do with it next. */
-  offers?: (item: ContentItem) => Offer[];
+  offers?: (item: ContentItem, clusters: ClusterView | null) => Offer[];
   /** The titles that the Activity page shows for audited actions, keyed by action code. */
   auditTitles?: Record<string, string>;
 }
@@ -60,6 +61,8 @@ export interface Offer {
   action: string;
   /** The path that the button opens, with any query. */
   page: string;
+  /** What must happen before the action is possible. It is shown instead of the button. */
+  blocked?: string;
 }
 
 /** A contribution to a page's Help dialog. */

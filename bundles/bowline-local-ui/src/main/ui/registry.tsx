@@ -103,7 +103,7 @@ export function Additions({ page, kind }: { page: string; kind: Kind }) {
 export function offersFor(state: State, item: ContentItem): Offer[] {
   return Object.keys(state.extensions).flatMap((key) => {
     try {
-      return state.extensions[key].offers?.(item) ?? [];
+      return state.extensions[key].offers?.(item, state.cluster) ?? [];
     } catch (error) {
       console.error(`${key} failed to recognise ${item.name}`, error);
       return [];

@@ -75,17 +75,6 @@ export async function unpack(
   return JSON.parse(response.text) as Unpacked;
 }
 
-/** Posts a file to a REST path and returns the JSON response. This does not use tus and cannot be resumed. */
-export async function upload<T>(
-  path: string,
-  file: Blob,
-  progress: (bytes: number) => void,
-  stop: AbortSignal,
-): Promise<T> {
-  const response = await send('POST', url(path), { 'Content-Type': 'application/octet-stream' }, file, progress, stop);
-  return JSON.parse(response.text) as T;
-}
-
 /** Deletes the partial upload from the agent, if it still exists. */
 export async function cancel(address: string) {
   try {

@@ -7,7 +7,7 @@ import { Dialog } from '../parts/Dialog';
 import { Notice, ProblemNotice } from '../parts/Notice';
 import { useStore } from '../store';
 
-const POLL_MS = 3000;
+const POLL_MS = 3000; // any module can start an operation, including one without an event topic
 
 /** Shows the running operations of all modules. A click opens their steps. */
 export function Running() {
@@ -40,12 +40,12 @@ export function Running() {
   );
 }
 
-/** The kinds of operations that list their future steps. The others know only the steps up to the current one. */
-const PLANNED_AHEAD = ['link', 'update', 'cluster'];
-
+/** Counts the steps if the future ones are known, and otherwise names the current one. */
 function summary(running: Operation[]): string {
   if (running.length > 1) return `${running.length} operations`;
-  const [{ kind, title, steps }] = running;
-  if (!PLANNED_AHEAD.includes(kind)) return steps.length > 0 ? `${title}: ${steps[steps.length - 1].title}` : title;
-  return `${title}: ${steps.filter((step) => step.status === 'completed').length} of ${steps.length}`;
+  const [{ title, steps }] = running;
+  const count = (status: string) => steps.filter((step) => step.status === status).length;
+  if (count('pending') > 0) return `${title}: ${count('completed')} of ${steps.length}`;
+  const current = steps.filter((step) => step.status !== 'completed').pop();
+  return current ? `${title}: ${current.title}` : title;
 }

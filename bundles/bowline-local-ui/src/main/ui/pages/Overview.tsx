@@ -85,16 +85,14 @@ function useSiteStatus(state: State) {
 
 function News({ lines }: { lines: string[] }) {
   if (lines.length === 0) return null;
+  const title = 'Since your last visit';
+  const dismiss = <Button onClick={() => write({ news: [] })}>Dismiss</Button>;
   return (
-    <section class="card next-step" aria-labelledby="news-title">
-      <div>
-        <h2 id="news-title">Since your last visit</h2>
-        {lines.map((line) => (
-          <p>{line}</p>
-        ))}
-      </div>
-      <Button onClick={() => write({ news: [] })}>Dismiss</Button>
-    </section>
+    <Banner label={title} tone="advice" icon="activity" title={title} action={dismiss}>
+      {lines.map((line) => (
+        <p>{line}</p>
+      ))}
+    </Banner>
   );
 }
 

@@ -8,6 +8,7 @@ import { Choice, Field } from '../../parts/Field';
 import { Icon } from '../../parts/Icon';
 import { Menu, type Entry } from '../../parts/Menu';
 import { groupRole, useStore } from '../../store';
+import { Banner } from '../overview/Banner';
 import { FormDialog, RoleChoice, TableCard } from './parts';
 import { useNewPassword } from './Password';
 
@@ -86,19 +87,14 @@ export function GroupAdminPrompt() {
 function FirstGroupAdmin() {
   const [users, , after] = useGet<Items<User>>('/users');
   if (!users || users.items.some((user) => user.scope === 'group' || user.hidesGroupUser)) return null;
+  const title = 'Use one sign-in for all hosts';
+  const add = (
+    <DialogButton dialog={(close) => <AddUser groupAdmin after={after} onClose={close} />}>Add group admin</DialogButton>
+  );
   return (
-    <section class="card next-step" aria-labelledby="group-admin-title">
-      <span class="emblem">
-        <Icon name="user" />
-      </span>
-      <div>
-        <h2 id="group-admin-title">Use one sign-in for all hosts</h2>
-        <p>Your account works only on this host. A group admin can sign in to every linked host.</p>
-      </div>
-      <DialogButton dialog={(close) => <AddUser groupAdmin after={after} onClose={close} />}>
-        Add group admin
-      </DialogButton>
-    </section>
+    <Banner label={title} tone="advice" icon="user" title={title} action={add}>
+      <p>Your account works only on this host. A group admin can sign in to every linked host.</p>
+    </Banner>
   );
 }
 

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { leads, type Cluster as Running, type Clusters } from '../../cluster';
+import { isKubernetes, leads, type Cluster as Running, type Clusters } from '../../cluster';
 import { many } from '../../format';
 import { Button } from '../../parts/Button';
 import { DialogButton } from '../../parts/Dialog';
@@ -75,7 +75,7 @@ function summary(cluster: Running): string {
 }
 
 function Empty({ clusters }: { clusters: Clusters }) {
-  const hasBundle = clusters.providers.some((one) => one.driver === 'kubernetes');
+  const hasBundle = clusters.providers.some(isKubernetes);
   return (
     <section class="empty dashed">
       <span class="emblem">

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Candidate, Clusters, ClusterRequest, Provider } from '../../cluster';
+import { isKubernetes, type Candidate, type Clusters, type ClusterRequest, type Provider } from '../../cluster';
 import { useAction } from '../../hooks';
 import { Button } from '../../parts/Button';
 import { ActionDialog } from '../../parts/Dialog';
@@ -16,7 +16,6 @@ import { ParameterFields, withDefaults, type Values } from './Parameters';
 import { Providers, unlessAmbiguous } from './ProviderChoice';
 
 const LOCKED = 'The host that creates the cluster must be a control-plane node.';
-const KUBERNETES = 'kubernetes';
 const RESILIENT = 3; // the smallest control plane that tolerates a failure
 
 /** Opens the dialog on a click, or if the query `create` has the digest of a bundle or a provider. */
@@ -53,7 +52,7 @@ function CreateDialog({ clusters, content, onClose }: Props) {
   const [provider, setProvider] = useState(() => suggestedProvider(state, clusters, content));
   const [chosenRoles, setRoles] = useState<Roles | null>(null);
   const [values, setValues] = useState<Values>({});
-  const [isAdvanced] = useState(provider?.driver !== KUBERNETES);
+  const [isAdvanced] = useState(!isKubernetes(provider));
   const roles = chosenRoles ?? suggestedRoles(state, clusters.hosts);
   const parameters = provider?.parameters ?? [];
   const request: ClusterRequest = {
@@ -83,7 +82,7 @@ function CreateDialog({ clusters, content, onClose }: Props) {
       onAction={create}
       onClose={onClose}
     >
-      {!clusters.providers.some((one) => one.driver === KUBERNETES) && (
+      {!clusters.providers.some(isKubernetes) && (
         <Notice kind="info">To run applications, close this dialog and upload a Kubernetes bundle first.</Notice>
       )}
       {provider && <p>{provider.title} will run on these hosts:</p>}
@@ -129,7 +128,7 @@ function Review({ planned }: { planned: Planned }) {
 /** Preselects the requested file, or else Kubernetes if it is usable, or else the only usable provider. */
 function suggestedProvider(state: State, clusters: Clusters, content: string | null): Provider | null {
   const fit = clusters.providers.filter((one) => !one.unfit && !missingRoleToRun(state, one));
-  const suggested = fit.find((one) => one.driver === KUBERNETES) ?? (fit.length === 1 ? fit[0] : null);
+  const suggested = fit.find(isKubernetes) ?? (fit.length === 1 ? fit[0] : null);
   return fit.find((one) => content !== null && one.content === content) ?? unlessAmbiguous(suggested, clusters.providers);
 }
 

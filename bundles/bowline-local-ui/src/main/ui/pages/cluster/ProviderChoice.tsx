@@ -53,5 +53,10 @@ export function Providers(props: Choice & { legend: string; children?: Component
 function ProviderFile({ digest }: { digest: string }) {
   const [found] = useGet<ContentPage>(`/content?search=${digest}`);
   const item = found && found.items[0];
-  return <small class="digest">{item?.name} {shortDigest(digest)}</small>;
+  return (
+    <small class="digest">
+      {item?.name} {shortDigest(digest)}
+      {item && `, uploaded by ${item.addedBy}`}
+    </small>
+  );
 }

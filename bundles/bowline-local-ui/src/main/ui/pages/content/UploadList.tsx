@@ -114,12 +114,16 @@ function Offers({ digest }: { digest: string }) {
   return (
     <>
       {item.note && <Notice kind="warn">{item.note}</Notice>}
-      {offersFor(state, item).map(({ what, action, page }) => (
+      {offersFor(state, item).map(({ what, action, page, blocked }) => (
         <p key={page} class="upload-offer">
-          <span>This is {what}.</span>
-          <Link class="button" href={page}>
-            {action} <Icon name="arrow" />
-          </Link>
+          <span>
+            This is {what}. {blocked}
+          </span>
+          {!blocked && (
+            <Link class="button" href={page}>
+              {action} <Icon name="arrow" />
+            </Link>
+          )}
         </p>
       ))}
     </>

@@ -1,11 +1,10 @@
 import type { ContentItem } from '../../api';
+import type { Clusters } from '../../cluster';
 import type { Offer } from '../../extension';
-import { read } from '../../store';
 
 /** Recognises releases, Kubernetes bundles and providers. */
-export function coreOffers(item: ContentItem): Offer[] {
+export function coreOffers(item: ContentItem, clusters: Clusters | null): Offer[] {
   if (item.kind === 'agent') return [{ what: 'a release of Bowline', action: 'Review the update', page: '/updates' }];
-  const clusters = read().cluster;
   const provider = clusters?.providers.find((one) => one.content === item.digest);
   if (!clusters || !provider) return [];
   const { cluster } = clusters;

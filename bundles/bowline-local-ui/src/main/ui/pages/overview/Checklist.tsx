@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { AreaSummary } from 'rest';
-import type { Clusters } from '../../cluster';
+import { isKubernetes, type Clusters } from '../../cluster';
 import { many, sentence } from '../../format';
 import { Button } from '../../parts/Button';
 import { Card } from '../../parts/Card';
@@ -15,7 +15,6 @@ import { Standalone } from '../hosts/Standalone';
 import { TokenCard } from '../hosts/TokenCard';
 
 const HIDDEN = 'bowline.checklist-hidden';
-const KUBERNETES = 'kubernetes';
 const MAX_PACKAGES = 3;
 
 interface Step {
@@ -37,7 +36,7 @@ export function Checklist({ areas, onLink }: Props) {
   const [hidden, setHidden] = useState(localStorage.getItem(HIDDEN) !== null);
   const [showToken, setShowToken] = useState(state.hosts.length === 1);
   const clusters = state.cluster;
-  const runsOther = clusters?.cluster && clusters.cluster.driver !== KUBERNETES;
+  const runsOther = clusters?.cluster && !isKubernetes(clusters.cluster);
   if (hidden || !clusters || runsOther || groupRole(state) === 'follower') return null;
 
   const stateOf = (area: AreaSummary['area']) => areas.find((one) => one.area === area)?.state ?? 'unknown';
@@ -122,7 +121,7 @@ function linkHosts(state: State, toggleToken: () => void, showsToken: boolean): 
   };
 }
 
-const bundleOf = (clusters: Clusters) => clusters.providers.find((one) => one.driver === KUBERNETES && one.content);
+const bundleOf = (clusters: Clusters) => clusters.providers.find((one) => isKubernetes(one) && one.content);
 
 function addKubernetes(clusters: Clusters): Step {
   const title = 'Add Kubernetes';

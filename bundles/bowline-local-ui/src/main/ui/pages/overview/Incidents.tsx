@@ -1,4 +1,5 @@
 import type { SiteStatusIncident as Incident } from 'rest';
+import { isKubernetes } from '../../cluster';
 import { at, sentence, withLocalTimes } from '../../format';
 import { Icon } from '../../parts/Icon';
 import { Link } from '../../parts/Link';
@@ -6,8 +7,6 @@ import { groupRole, leaderLost, leaderOf, majorityLost, useStore, type State } f
 import { Banner } from './Banner';
 
 const LOST_HOSTS = 'lost-hosts';
-/** The other pages of incidents work only on a leader. */
-const ON_EVERY_HOST = ['/hosts', '/cluster', '/updates'];
 const HOSTS = { detail: '', effects: [], page: '/hosts', action: 'Show the hosts', outage: true };
 
 /**
@@ -28,39 +27,30 @@ export function incidentsOf(state: State, reported: Incident[]): Incident[] {
 }
 
 function lostLeader(state: State): Incident {
-  if (state.link?.follower === false && state.cluster?.cluster?.driver === 'kubernetes') {
-    return {
-      ...HOSTS,
-      subject: LOST_HOSTS,
-      title: 'This host has lost quorum',
-      detail: majorityLost(state),
-      fix: 'Bring the hosts back. If they are lost for good, recover the cluster from this host.',
-      page: '/cluster',
-      action: 'Go to Recover',
-    };
+  const lost = { ...HOSTS, subject: LOST_HOSTS };
+  if (state.link?.follower !== false) {
+    const fix = 'Changes are refused until the leader returns or another host takes over.';
+    return { ...lost, title: `${leaderOf(state)?.name ?? 'The leader'} is unreachable`, fix };
   }
-  if (state.link?.follower === false) {
-    return {
-      ...HOSTS,
-      subject: LOST_HOSTS,
-      title: 'This host has lost quorum',
-      detail: majorityLost(state),
-      fix: 'Changes are refused until quorum is restored or this host takes over.',
-    };
+  const noQuorum = { ...lost, title: 'This host has lost quorum', detail: majorityLost(state) };
+  if (!isKubernetes(state.cluster?.cluster)) {
+    return { ...noQuorum, fix: 'Changes are refused until quorum is restored or this host takes over.' };
   }
-  return {
-    ...HOSTS,
-    subject: LOST_HOSTS,
-    title: `${leaderOf(state)?.name ?? 'The leader'} is unreachable`,
-    fix: 'Changes are refused until the leader returns or another host takes over.',
-  };
+  const fix = 'Bring the hosts back. If they are lost for good, recover the cluster from this host.';
+  return { ...noQuorum, fix, page: '/cluster', action: 'Go to Recover' };
+}
+
+/** Returns the leader on which a follower's user can repair something, or null if this host is the place for that. */
+function repairingLeader(state: State) {
+  const hasLeader = leaderLost(state) === 0 && !state.leader?.challenge;
+  return groupRole(state) === 'follower' && hasLeader ? leaderOf(state) : null;
 }
 
 /** One cause, its effects, and one button. */
 export function IncidentBanner({ incident }: { incident: Incident }) {
   const { subject, title, detail, effects, fix, page, action, outage } = incident;
   const state = useStore();
-  const leader = groupRole(state) === 'follower' && !ON_EVERY_HOST.includes(page) ? leaderOf(state) : null;
+  const leader = repairingLeader(state);
   const button = leader ? (
     <a class="button primary" href={at(leader.addresses[0], leader.uiPort) + page.slice(1)}>
       {action} on {leader.name} <Icon name="arrow" />

@@ -1,5 +1,7 @@
 package org.bowline.local.ui;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -235,6 +237,39 @@ class ClusterPageTest extends PageTest {
         assertThat(agent.state.get("ordered").findValuesAsText("role"))
                 .as("the host that is still syncing is included, and the unreachable one is not")
                 .containsExactly("control-plane", "control-plane", "control-plane", "worker");
+    }
+
+    @Test
+    void theChecklistFollowsTheClusterAndEndsWithTheBackups() throws Exception {
+        agent.state.set("cluster-forming");
+        edit("/cluster", cluster -> cluster.put("driver", "kubernetes"));
+        reportAreas("none", "none");
+        browser.open("/").see("2 of 5 steps are done", "1 of 3 nodes are running");
+        assertThat(browser.has("Set up backups")).isFalse();
+
+        edit("/cluster", cluster -> cluster.put("state", "running"));
+        browser.see("3 of 5 steps are done");
+        assertThat(browser.has("Set up backups")).isTrue();
+
+        reportAreas("busy", "none");
+        browser.open("/").see("3 of 5 steps are done", "The application is starting");
+
+        reportAreas("ok", "ok");
+        browser.open("/").see("Topology", "A label");
+        assertThat(browser.text()).doesNotContain("Set up your site");
+    }
+
+    private void reportAreas(String applications, String backups) {
+        ObjectNode status = agent.state.get("site-status").deepCopy();
+        ArrayNode areas = status.putArray("areas");
+        Map.of("applications", applications, "backups", backups)
+                .forEach((area, state) -> areas.addObject()
+                        .put("area", area)
+                        .put("state", state)
+                        .put("figure", "1")
+                        .put("label", "A label")
+                        .put("detail", ""));
+        agent.state.put("site-status", status);
     }
 
     /** Changes one object in the current view of the cluster. */
