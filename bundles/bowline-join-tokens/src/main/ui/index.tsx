@@ -85,7 +85,7 @@ function TokenTable(props: { tokens: JoinToken[]; onRevoke: (name: string) => vo
   if (props.tokens.length === 0) return null;
   return (
     <Table
-      label="Join tokens in this group"
+      label="Join tokens in this site"
       columns={['Name', 'State', 'Uses left', 'Expires']}
       actions
     >

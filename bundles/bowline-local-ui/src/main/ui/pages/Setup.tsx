@@ -74,8 +74,8 @@ export function Setup() {
         </Button>
       </form>
       <p class="hint">
-        Joining a group that already has group users? Skip this form and run <code>bowline link:join</code> on this
-        host. Then reload this page and use your group account, which works on all hosts.
+        Joining a group that already has site users? Skip this form and run <code>bowline link:join</code> on this
+        host. Then reload this page and use your site account, which works on all hosts.
       </p>
     </EntryPage>
   );

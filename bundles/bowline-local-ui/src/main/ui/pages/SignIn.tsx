@@ -33,8 +33,8 @@ export function SignIn() {
         </Button>
       </form>
       <p class="hint">
-        On a linked host, you can also use a group account, which works on all hosts. To create one, open the
-        leader’s Overview and click <b>Add group admin</b>.
+        On a linked host, you can also use a site account, which works on all hosts. To create one, open the
+        leader’s Overview and click <b>Add site admin</b>.
       </p>
     </EntryPage>
   );

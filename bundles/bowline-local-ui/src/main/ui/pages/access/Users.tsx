@@ -15,7 +15,7 @@ import { useNewPassword } from './Password';
 const SCOPES: Record<User['scope'], string> = {
   host: 'This host',
   file: 'This host, from etc/bowline.yaml',
-  group: 'All hosts of the site',
+  site: 'All hosts of the site',
 };
 
 interface Props {
@@ -35,7 +35,7 @@ export function Users() {
   const [adding, setAdding] = useState(false);
   const [selected, select] = useState<Selected | null>(null);
   const entries = (user: User): Entry[] => {
-    const remote = follower && user.scope === 'group' ? 'Manage group users on the leader.' : null;
+    const remote = follower && user.scope === 'site' ? 'Manage site users on the leader.' : null;
     const fixed = user.scope === 'file' ? 'This user is managed in etc/bowline.yaml.' : remote;
     const open = (Dialog: Selected['Dialog']) => () => select({ user, Dialog });
     return [
@@ -48,7 +48,7 @@ export function Users() {
     <>
       <TableCard
         title="Users"
-        hint="A group user can sign in to every linked host with the same password."
+        hint="A site user can sign in to every linked host with the same password."
         button={
           <Button kind="primary" icon="user" onClick={() => setAdding(true)}>
             Add user
@@ -62,7 +62,7 @@ export function Users() {
             <td data-label="Role">{user.role}</td>
             <td data-label="Signs in on">
               {SCOPES[user.scope]}
-              {user.hidesGroupUser && <p class="hint">Overrides the group user with the same name.</p>}
+              {user.hidesGroupUser && <p class="hint">Overrides the site user with the same name.</p>}
             </td>
             <td>
               <Menu label={`Actions for ${user.name}`} entries={entries(user)}>
@@ -78,7 +78,7 @@ export function Users() {
   );
 }
 
-/** Prompts an admin on a leader to create a group user, if the group does not have one yet. */
+/** Prompts an admin on a leader to create a site user, if the group does not have one yet. */
 export function GroupAdminPrompt() {
   const state = useStore();
   return groupRole(state) === 'leader' && state.session?.role === 'admin' ? <FirstGroupAdmin /> : null;
@@ -86,28 +86,28 @@ export function GroupAdminPrompt() {
 
 function FirstGroupAdmin() {
   const [users, , after] = useGet<Items<User>>('/users');
-  if (!users || users.items.some((user) => user.scope === 'group' || user.hidesGroupUser)) return null;
+  if (!users || users.items.some((user) => user.scope === 'site' || user.hidesGroupUser)) return null;
   const title = 'Use one sign-in for all hosts';
   const add = (
-    <DialogButton dialog={(close) => <AddUser groupAdmin after={after} onClose={close} />}>Add group admin</DialogButton>
+    <DialogButton dialog={(close) => <AddUser groupAdmin after={after} onClose={close} />}>Add site admin</DialogButton>
   );
   return (
     <Banner label={title} tone="advice" icon="user" title={title} action={add}>
-      <p>Your account works only on this host. A group admin can sign in to every linked host.</p>
+      <p>Your account works only on this host. A site admin can sign in to every linked host.</p>
     </Banner>
   );
 }
 
 interface AddProps extends Omit<Props, 'user'> {
   follower?: boolean;
-  /** Whether to preselect the role and scope of a group admin. */
+  /** Whether to preselect the role and scope of a site admin. */
   groupAdmin?: boolean;
 }
 
 function AddUser({ follower, groupAdmin, after, onClose }: AddProps) {
   const [name, setName] = useState('');
   const [role, setRole] = useState(groupAdmin ? 'admin' : 'viewer');
-  const [scope, setScope] = useState(groupAdmin ? 'group' : 'host');
+  const [scope, setScope] = useState(groupAdmin ? 'site' : 'host');
   const [password, reason, fields] = useNewPassword();
   const action = () => post('/users', { name: name.trim(), role, scope, password }).then(after);
   return (
@@ -117,10 +117,10 @@ function AddUser({ follower, groupAdmin, after, onClose }: AddProps) {
       <Choice
         label="Signs in on"
         value={scope}
-        options={follower ? { host: SCOPES.host } : { host: SCOPES.host, group: SCOPES.group }}
+        options={follower ? { host: SCOPES.host } : { host: SCOPES.host, site: SCOPES.site }}
         onPick={setScope}
         hint={
-          follower ? 'Add group users on the leader.' : scope === 'group' && 'The first group user must be an admin.'
+          follower ? 'Add site users on the leader.' : scope === 'site' && 'The first site user must be an admin.'
         }
       />
       {fields}
@@ -156,7 +156,7 @@ function RemoveUser({ user, after, onClose }: Props) {
     <Confirm title={`Remove ${user.name}?`} danger action={() => remove(path(user)).then(after)} onClose={onClose}>
       <p>
         <strong>{user.name}</strong> will be signed out and will no longer be able to sign in to{' '}
-        {user.scope === 'group' ? 'any host of the site' : 'this host'}.
+        {user.scope === 'site' ? 'any host of the site' : 'this host'}.
       </p>
       <p class="hint">API tokens that this user created remain valid.</p>
     </Confirm>

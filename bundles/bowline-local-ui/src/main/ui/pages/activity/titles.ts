@@ -60,7 +60,7 @@ export const AUDIT_TITLES: Record<string, string> = {
   'update.start': 'Rollout started',
   'update.unfreeze': 'Updates unfrozen',
   'user.add': 'User added',
-  'user.keep': 'Group admin kept as a local user',
+  'user.keep': 'Site admin kept as a local user',
   'user.password': 'Password changed',
   'user.remove': 'User removed',
   'user.reset': 'Password reset',

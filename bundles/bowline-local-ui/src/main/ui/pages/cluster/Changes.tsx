@@ -55,7 +55,7 @@ export function RemoveNode({ node, onClose }: NodeProps) {
       {!stolen && (
         <p>
           <strong>{node.name}</strong> ({node.address}) will return to Ready. It stays linked, keeps the
-          group’s content, and can be added again.
+          site’s content, and can be added again.
         </p>
       )}
       <Stolen checked={stolen} onChange={setStolen} />

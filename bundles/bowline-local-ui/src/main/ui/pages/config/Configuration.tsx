@@ -39,7 +39,7 @@ export function Configuration() {
 }
 
 const SCOPES: [Scope, string][] = [
-  ['group', 'Whole site'],
+  ['site', 'Whole site'],
   ['host', 'Only this host'],
 ];
 

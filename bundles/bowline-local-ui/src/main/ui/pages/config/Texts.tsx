@@ -3,7 +3,7 @@ import { Chip } from '../../parts/Chip';
 import { Icon } from '../../parts/Icon';
 
 export function ScopeChip({ scope }: { scope: Scope }) {
-  return scope === 'group' ? (
+  return scope === 'site' ? (
     <Chip tone="accent" icon="hosts" text="Whole site" />
   ) : (
     <Chip tone="calm" icon="box" text="Only this host" />

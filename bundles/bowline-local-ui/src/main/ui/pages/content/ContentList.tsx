@@ -143,7 +143,7 @@ function RemoveFolder({ folder, onClose }: { folder: string; onClose: () => void
 }
 
 const everywhere = (hosts: number) =>
-  hosts === 1 ? 'this host' : `all ${hosts} hosts in the group`;
+  hosts === 1 ? 'this host' : `all ${hosts} hosts of the site`;
 
 function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => void }) {
   const { hosts } = useStore();

@@ -29,7 +29,7 @@ function FreezeDialog({ onClose }: { onClose: () => void }) {
       onClose={onClose}
     >
       <p>
-        No rollout can start or continue in this group until an admin unfreezes updates. Hosts that
+        No rollout can start or continue in this site until an admin unfreezes updates. Hosts that
         are already updating will finish. Content continues to sync.
       </p>
       <Field
@@ -69,7 +69,7 @@ function FrozenBy({ frozen }: { frozen: Freeze }) {
       {selected && (
         <Confirm title="Unfreeze updates?" action={unfreeze} onClose={() => select(false)}>
           <p>
-            Rollouts will be allowed again in this group. {who} froze updates for this reason:{' '}
+            Rollouts will be allowed again in this site. {who} froze updates for this reason:{' '}
             <strong>{frozen.reason}</strong>
           </p>
         </Confirm>

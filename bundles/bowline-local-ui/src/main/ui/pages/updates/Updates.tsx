@@ -81,8 +81,8 @@ function NoPublisher({ updates }: { updates: UpdatesView }) {
   if (barred || (narrowed && refusal?.code !== 'no-publisher-key')) {
     return (
       <Notice kind="warn">
-        <strong>This host has no key for any of the group’s trusted publishers</strong>
-        <p>{sentence(barred ?? 'This host has none of the keys listed in the group’s settings')}</p>
+        <strong>This host has no key for any of the site’s trusted publishers</strong>
+        <p>{sentence(barred ?? 'This host has none of the keys listed in the site’s settings')}</p>
         <p class="fix">Check “Trusted publishers” on the Configuration page.</p>
       </Notice>
     );

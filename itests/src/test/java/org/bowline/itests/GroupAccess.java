@@ -10,7 +10,7 @@ final class GroupAccess {
     private GroupAccess() {}
 
     static void addAdmin(Agent leader, String name) throws IOException {
-        leader.rest().post("/users", Map.of("name", name, "role", "admin", "scope", "group", "password", PASSWORD));
+        leader.rest().post("/users", Map.of("name", name, "role", "admin", "scope", "site", "password", PASSWORD));
     }
 
     /** Waits until the user has been replicated to the host, and then signs in once. */

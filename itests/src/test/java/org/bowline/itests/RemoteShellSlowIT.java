@@ -133,7 +133,7 @@ class RemoteShellSlowIT {
     @Order(5)
     void usersAreAddedAndRemoved() throws Exception {
         String password = "a password of the tour";
-        laptop.run(0, password, "--host", "alpha", "user:add", "ann", "--role", "admin", "--group");
+        laptop.run(0, password, "--host", "alpha", "user:add", "ann", "--role", "admin", "--site");
         laptop.run(0, password, "--host", "alpha", "user:add", "bob");
         new Rest(alpha.url(), "").post("/session", Map.of("name", "bob", "password", password));
 

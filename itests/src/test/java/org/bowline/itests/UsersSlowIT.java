@@ -99,8 +99,8 @@ class UsersSlowIT {
     @Test
     @Order(1)
     void aUserOfTheGroupSignsInOnBothHostsUnderOneName() throws Exception {
-        run(alpha, FIRST, "user:add", "ann", "--role", "admin", "--group");
-        run(alpha, FIRST + "\n", "user:add", "bob", "--group");
+        run(alpha, FIRST, "user:add", "ann", "--role", "admin", "--site");
+        run(alpha, FIRST + "\n", "user:add", "bob", "--site");
         Site.await("the users on beta", TIMEOUT, () -> users(beta).size() == 2);
         assertThat(beta.rest().get("/setup").path("needed").asBoolean(true)).isFalse();
 

@@ -98,7 +98,7 @@ public enum Refusal implements RefusalType {
     IN_CLUSTER(
             409,
             5,
-            "The group has a cluster",
+            "The site has a cluster",
             "No takeover is needed, because any reachable control-plane node acts as the leader."),
     HOST_REACHABLE(
             409,
@@ -199,7 +199,7 @@ public enum Refusal implements RefusalType {
     CHECKSUM_MISMATCH(400, 5, "The uploaded data does not match its checksum", "Upload the file again."),
     NOT_A_RELEASE(400, 5, "The file is not a release", "Create releases with 'bowline release' and 'bowline sign'."),
     RELEASE_UNSIGNED(403, 5, "The release is not signed", "Sign the release offline with 'bowline sign'."),
-    PLUGIN_UNKNOWN(404, 4, "The group has no such plug-in", "Check the Updates page, or run update:status."),
+    PLUGIN_UNKNOWN(404, 4, "The site has no such plug-in", "Check the Updates page, or run update:status."),
     PUBLISHER_UNKNOWN(
             403,
             5,
@@ -239,8 +239,8 @@ public enum Refusal implements RefusalType {
             "The release cannot be rolled back",
             "Start a new rollout instead. A release is irreversible if the previous version cannot read its data."),
     UPDATES_FROZEN(409, 5, "Updates are frozen", "An admin can unfreeze them on the Updates page."),
-    CLUSTER_EXISTS(409, 5, "The group already has a cluster", "Add hosts to the existing cluster, or delete it first."),
-    NO_CLUSTER(409, 5, "The group has no cluster", "Create one on the Cluster page."),
+    CLUSTER_EXISTS(409, 5, "The site already has a cluster", "Add hosts to the existing cluster, or delete it first."),
+    NO_CLUSTER(409, 5, "The site has no cluster", "Create one on the Cluster page."),
     CLUSTER_DELETING(409, 5, "The cluster is being deleted", "Wait until its hosts are Ready again."),
     CLUSTER_NAME_INVALID(
             400,

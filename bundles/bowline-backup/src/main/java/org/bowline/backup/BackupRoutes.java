@@ -47,7 +47,7 @@ public final class BackupRoutes implements Routes {
                                 exchange -> backup(
                                         exchange, exchange.flag("noContent") ? BackupScope.HOST : BackupScope.CONTENT))
                         .describedAs(
-                                "Downloads a backup with the host key and group secrets. It is encrypted if the group has a backup key.")
+                                "Downloads a backup with the host key and the site's secrets. It is encrypted if the site has a backup key.")
                         .withQuery("noContent", "If true, content is omitted from the backup.")
                         .returns(200, BYTES),
                 Route.of(
@@ -55,7 +55,7 @@ public final class BackupRoutes implements Routes {
                                 "/backups/site",
                                 Role.ADMIN,
                                 exchange -> backup(exchange, BackupScope.site(exchange.flag("allowIncomplete"))))
-                        .describedAs("Downloads an encrypted backup of the group, the cluster and the volumes.")
+                        .describedAs("Downloads an encrypted backup of the site's state, the cluster and the volumes.")
                         .withQuery(
                                 "allowIncomplete",
                                 "If true, an unavailable volume is taken from its last snapshot, or omitted.")

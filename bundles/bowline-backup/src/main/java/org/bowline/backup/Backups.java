@@ -181,7 +181,7 @@ public final class Backups {
     private List<String> writeSite(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
         if (keys.isEmpty()) {
-            throw new RefusedException(NO_KEY, "The group has no backup key");
+            throw new RefusedException(NO_KEY, "The site has no backup key");
         }
         if (!writingSite.tryLock()) {
             throw new RefusedException(BUSY, "This host is writing another site backup");

@@ -18,7 +18,7 @@ record RestoreState(
         Phase phase, String oldVirtualIp, String virtualIp, List<String> directories, Map<HostId, Long> lost) {
     /** The phases in order. The last one replaces the remaining ones if another host has survived. */
     enum Phase {
-        READING("Reading the group's state", Duration.ofMinutes(2)),
+        READING("Reading the site's state", Duration.ofMinutes(2)),
         TAKING_OVER("This host takes over after it has looked for the other hosts for 30 s", Duration.ofMinutes(5)),
         REMOVING_HOSTS("Removing the lost hosts", Duration.ofMinutes(10)),
         CHANGING_ADDRESS("Setting the virtual IP", Duration.ofMinutes(2)),

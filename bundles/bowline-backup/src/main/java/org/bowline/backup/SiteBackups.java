@@ -191,7 +191,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 || hosts.hosts().stream()
                         .noneMatch(row -> row.id().equals(group.view().self())
                                 && row.content().state().equals("synced"))) {
-            throw new RefusedException(INCOMPLETE, "This host does not have all of the group's content");
+            throw new RefusedException(INCOMPLETE, "This host does not have all of the site's content");
         }
     }
 
@@ -333,7 +333,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     /** The agent has none of the user's private keys, so it reads the file back with a key that it then discards. */
     BackupDirectory.Added writeVerified(BackupDirectory directory, BackupSettings.Values values) throws IOException {
         if (values.keys().isEmpty()) {
-            throw new RefusedException(Backups.NO_KEY, "The group has no backup key");
+            throw new RefusedException(Backups.NO_KEY, "The site has no backup key");
         }
         requireWholeSite();
         BackupKey temporary = Age.generate();

@@ -148,7 +148,7 @@ public final class Power implements Routes {
         }
         String cause =
                 voters == 1 ? "This host is the only leader." : "The control plane has no quorum without this host.";
-        return List.of(cause + " The group cannot accept changes while this host is down.");
+        return List.of(cause + " The site cannot accept changes while this host is down.");
     }
 
     /**

@@ -67,7 +67,7 @@ public final class ConfigRoutes implements Routes, EventSource {
     public List<Route> routes() {
         return List.of(
                 Route.of("GET", "/config", Role.VIEWER, this::list)
-                        .describedAs("Lists the settings of the group and of this host.")
+                        .describedAs("Lists the settings of the site and of this host.")
                         .returnsList(Setting.class),
                 Route.of("GET", "/config/journal", Role.VIEWER, this::journal)
                         .describedAs("Lists recent changes to settings, newest first.")

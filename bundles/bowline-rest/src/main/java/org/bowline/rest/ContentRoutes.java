@@ -50,7 +50,7 @@ public final class ContentRoutes implements Routes, EventSource {
     public List<Route> routes() {
         return List.of(
                 paged(Route.of("GET", "/content", Role.VIEWER, this::list)
-                                .describedAs("Lists one page of the group's content."))
+                                .describedAs("Lists one page of the site's content."))
                         .returns(ContentPage.class),
                 Route.of("DELETE", "/content", Role.OPERATOR, this::retireFolder)
                         .describedAs("Removes a folder and all its content, unless any item in it is in use.")

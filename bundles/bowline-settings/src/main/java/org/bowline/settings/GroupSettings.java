@@ -70,7 +70,7 @@ public final class GroupSettings implements Settings, HealthCheck {
     public @interface Config {
         @AttributeDefinition(
                 name = "Apply to the operating system",
-                description = "Whether the group's settings may change files outside the agent.")
+                description = "Whether the site's settings may change files outside the agent.")
         boolean apply() default false;
 
         @AttributeDefinition(name = "Root directory", description = "The root of the operating system's files.")

@@ -60,7 +60,7 @@ record ClockSynchroniser(HostClock clock, Function<HostId, Optional<Sample>> mea
         }
         clock.accept();
         return view.voters().contains(reference.host()) || view.voter()
-                ? new TimeSource(Kind.LEADERS, view.voter() ? "This leader serves time to the group." : "")
+                ? new TimeSource(Kind.LEADERS, view.voter() ? "This leader serves time to the site." : "")
                 : new TimeSource(Kind.OWN_CLOCK, "Waiting for the leaders, which lost their time while they were off.");
     }
 

@@ -377,7 +377,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
                 .filter(report ->
                         report.state() == HostRollout.State.RETURNED || report.state() == HostRollout.State.REFUSED)
                 .map(report -> new Reason(
-                        "The group's release is not installed on this host: " + report.reason(),
+                        "The site's release is not installed on this host: " + report.reason(),
                         "Fix the cause shown on the Updates page, then resume the rollout, or start a new one if it"
                                 + " has ended. Alternatively, roll back."));
         return failed.or(() -> verifier.publishers().problems().stream()

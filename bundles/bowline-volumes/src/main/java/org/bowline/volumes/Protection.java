@@ -96,7 +96,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
             case MISSING -> unavailable("has lost its files", howToReplaceFiles());
             case SUPERSEDED ->
                 unavailable(
-                        "was replaced by a volume that this group has no record of",
+                        "was replaced by a volume that this site has no record of",
                         "Bring back the hosts that are offline. Then choose the data to use from snapshot:list, and run volume:restore "
                                 + claim + " --snapshot NAME.");
             case BLOCKED ->
@@ -218,7 +218,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         return Verdict.problem(
                 State.UNRECORDED,
                 hostName() + " has a volume of " + source.claim()
-                        + " that this group has no record of. It may contain newer data",
+                        + " that this site has no record of. It may contain newer data",
                 "To use its data, " + toUse + ". Once you no longer need it, run volume:delete " + source.volume()
                         + ".");
     }

@@ -198,7 +198,7 @@ class ClusterUiIT {
 
         a.seeRow("beta", "Worker", "Running");
         a.seeNoRow("gamma");
-        a.see("After the theft", "Change the passwords of the group's users");
+        a.see("After the theft", "Change the passwords of the site's users");
         a.look("cluster-after-theft");
         Site.awaitHosts(alpha, 2, Site::synced, "only alpha and beta", Site.TIMEOUT);
         a.press("Delete");

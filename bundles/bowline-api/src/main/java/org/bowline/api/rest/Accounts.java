@@ -14,7 +14,7 @@ import org.osgi.annotation.versioning.ProviderType;
  * actor is an admin. Every change and every refusal is audited. A role is {@code viewer}, {@code operator},
  * {@code deployer} or {@code admin}; an API token may also have the role {@code pull} or {@code metrics}.
  *
- * <p>Thread-safe. Reads never block, and changes block on disk I/O. A change to a group user is a
+ * <p>Thread-safe. Reads never block, and changes block on disk I/O. A change to a site user is a
  * {@link org.bowline.api.group.Group#commit commit}, so it also waits for the group and can be refused. Changing a user
  * ends that user's sessions.
  *
@@ -25,7 +25,7 @@ public interface Accounts {
     /** The name of the slice with the group's users. It contains password hashes, so its values must never be shown. */
     String SLICE = "user-secrets";
 
-    /** The prefix of a group user's account id. Any other id has a meaning only on the host that issued it. */
+    /** The prefix of a site user's account id. Any other id has a meaning only on the host that issued it. */
     String GROUP_ACCOUNT = "group:";
 
     /** Where a user is defined. */
@@ -37,14 +37,14 @@ public interface Accounts {
         @JsonProperty("file")
         FILE,
         /** In the group's replicated state. The user can sign in on every host in the group. */
-        @JsonProperty("group")
+        @JsonProperty("site")
         GROUP
     }
 
     /**
      * A user who can sign in on this host.
      *
-     * @param hidesGroupUser whether this user shadows a group user of the same name, which prevents the group user from
+     * @param hidesGroupUser whether this user shadows a site user of the same name, which prevents the site user from
      *     signing in on this host
      */
     record UserRow(String name, String role, UserScope scope, boolean hidesGroupUser) {}
@@ -84,7 +84,7 @@ public interface Accounts {
 
     /**
      * Returns whether a user or an API token has been removed, has expired, or no longer has the permissions of a role.
-     * For a group user, the result is false while the group's state is unknown.
+     * For a site user, the result is false while the group's state is unknown.
      *
      * @param account the account id from a request or a command. A later user or token with the same name has another
      *     id

@@ -41,7 +41,7 @@ public record Setting(
     /** Whether a setting is shared or host-local. */
     public enum Scope {
         /** Shared by all hosts in the group. */
-        @JsonProperty("group")
+        @JsonProperty("site")
         GROUP,
         /** Local to this host. */
         @JsonProperty("host")

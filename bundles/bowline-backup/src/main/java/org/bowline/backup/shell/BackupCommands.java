@@ -45,7 +45,7 @@ public final class BackupCommands {
     @Command(
             scope = "backup",
             name = "create",
-            description = "Writes an encrypted backup of the group, the cluster and the volumes.")
+            description = "Writes an encrypted backup of the site's state, the cluster and the volumes.")
     @Examples({"backup:create -o /mnt/usb/site.tar.gz.age", "backup:create --this-host > edge-1.backup.tar.gz"})
     public static final class CreateBackup extends BowlineCommand {
         @Option(

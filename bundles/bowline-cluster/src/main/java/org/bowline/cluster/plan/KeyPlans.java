@@ -186,7 +186,7 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
         }
         steps.addAll(List.of(
                 "Change the passwords, tokens and keys of your applications, including those in Kubernetes Secrets. Treat their data as disclosed",
-                "Change the passwords of the group's users, and any that were also used on " + hosts
+                "Change the passwords of the site's users, and any that were also used on " + hosts
                         + ". The disk has their hashes",
                 "Change the secret settings, such as the proxy's password and the token for alerts",
                 "Revoke any certificate or other credential that you installed on " + hosts

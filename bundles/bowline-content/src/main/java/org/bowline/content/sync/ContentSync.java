@@ -172,7 +172,7 @@ public final class ContentSync {
             reconciler.run();
             return true;
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("Cannot reconcile the local content with the group's catalog; retrying", e);
+            LOG.warn("Cannot reconcile the local content with the site's catalog; retrying", e);
             stale = true;
             return false;
         }

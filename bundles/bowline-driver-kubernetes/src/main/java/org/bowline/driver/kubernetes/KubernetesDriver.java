@@ -248,7 +248,7 @@ public final class KubernetesDriver implements RoleDriver {
                 .filter(now -> recoveries.state(now.id()).hasReached(epoch))
                 .isPresent();
         if (!loaded) { // the records of the volumes would be out of date too
-            throw new NotReadyException("The agent is still loading the group's state");
+            throw new NotReadyException("The agent is still loading the site's state");
         }
         storage()
                 .orElseThrow(() -> new NotReadyException("The volumes module is not running on this node"))
@@ -390,7 +390,7 @@ public final class KubernetesDriver implements RoleDriver {
             return now;
         }
         if (cluster().isEmpty()) {
-            throw new RefusedException(Refusal.NO_CLUSTER, "The group has no Kubernetes cluster");
+            throw new RefusedException(Refusal.NO_CLUSTER, "The site has no Kubernetes cluster");
         }
         throw cluster().flatMap(cluster -> cluster.node(group.view().self())).isPresent()
                 ? new RefusedException(Refusal.STARTING, "Kubernetes is not running on this node yet")

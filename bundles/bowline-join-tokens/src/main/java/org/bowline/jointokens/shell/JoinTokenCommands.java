@@ -26,7 +26,7 @@ public final class JoinTokenCommands {
     /** {@code join-token:list} */
     @Service
     @RequiresRole(Role.ADMIN)
-    @Command(scope = "join-token", name = "list", description = "Lists the group's join tokens.")
+    @Command(scope = "join-token", name = "list", description = "Lists the site's join tokens.")
     @Examples("join-token:list")
     public static final class ListJoinTokens extends ListingCommand {
         @Override

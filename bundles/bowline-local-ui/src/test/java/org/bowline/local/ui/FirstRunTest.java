@@ -111,10 +111,10 @@ class FirstRunTest extends PageTest {
     @Test
     void setupAndSignInMentionGroupAccounts() throws Exception {
         agent.state.set("first-run");
-        browser.open("/").see("bowline link:join", "group account");
+        browser.open("/").see("bowline link:join", "site account");
 
         agent.state.set("set-up");
         agent.state.set("signed-out");
-        browser.open("/").see("Add group admin");
+        browser.open("/").see("Add site admin");
     }
 }

@@ -155,8 +155,8 @@ class OverviewTest extends PageTest {
         agent.state.put("users", users);
         browser.open("/");
 
-        browser.press("Add group admin");
+        browser.press("Add site admin");
 
-        browser.see("Add a user", "The first group user must be an admin.");
+        browser.see("Add a user", "The first site user must be an admin.");
     }
 }

@@ -227,7 +227,7 @@ public final class LinkServer {
             List<Check> checks = new ArrayList<>(LinkRules.checks(own, hello.facts()));
             Optional<Reason> use = admission.use(peer, hello.facts().name());
             checks.add(new Check(
-                    "No role in this group's cluster", use.map(Reason::detail).orElse("none"), use));
+                    "No role in this site's cluster", use.map(Reason::detail).orElse("none"), use));
             checks.add(checkUniqueKey(view));
             checks.add(connectBack());
             byte[] nonce = new byte[32];

@@ -188,7 +188,7 @@ public final class MemberAdmission {
     private long commitExpulsion(HostId host, long link, Actor actor) throws IOException {
         Precondition free = usage.unchanged();
         if (usage.cluster().flatMap(cluster -> cluster.node(host)).isPresent()) {
-            throw new RefusedException(Refusal.IN_USE, "The host is a node in the group's cluster");
+            throw new RefusedException(Refusal.IN_USE, "The host is a node in the site's cluster");
         }
         if (group.view().voters().contains(host)) {
             throw new RefusedException(Refusal.NOT_FOLLOWER, "A leader cannot be unlinked");

@@ -49,7 +49,7 @@ public final class ClockHealth implements HealthCheck {
                                 + difference.text()
                                 + " of the leader's; programs may reject"
                                 + " certificates and sign-ins",
-                        "Set the group's time servers on the Configuration page, let Bowline manage the host so that"
+                        "Set the site's time servers on the Configuration page, let Bowline manage the host so that"
                                 + " it follows the leaders' time, or correct whichever clock is wrong"));
     }
 }

@@ -54,7 +54,7 @@ public final class AuditedAccounts implements Accounts {
     public void addUser(String name, String role, boolean ofGroup, char[] password, Actor actor) throws IOException {
         records.audited(actor, "user.add", name, () -> {
             access.users.add(name, userRole(role), ofGroup ? UserScope.GROUP : UserScope.HOST, password, actor);
-            return role + (ofGroup ? ", on all hosts in the group" : ", on this host");
+            return role + (ofGroup ? ", on all hosts of the site" : ", on this host");
         });
     }
 

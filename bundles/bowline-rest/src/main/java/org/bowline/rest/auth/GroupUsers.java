@@ -114,7 +114,7 @@ final class GroupUsers {
             // Other hosts may have no admin of their own.
             if (next.stream().noneMatch(User::isAdmin)
                     && !(next.isEmpty() && now.view().hasSingleMember())) {
-                throw new RefusedException(Refusal.ADMIN_NEEDED, "At least one of the group's users must be an admin");
+                throw new RefusedException(Refusal.ADMIN_NEEDED, "At least one of the site's users must be an admin");
             }
             Precondition precondition =
                     read.map(entry -> slice.unchanged(KEY, entry)).orElse(slice.absent(KEY));

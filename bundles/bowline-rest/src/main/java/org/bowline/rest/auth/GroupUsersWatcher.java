@@ -50,12 +50,12 @@ public final class GroupUsersWatcher {
     private Duration follow() {
         try {
             for (String name : access.users.followGroup()) {
-                String detail = "This group admin was retained because this host has no other admin";
+                String detail = "This site admin was retained because this host has no other admin";
                 records.record(AuditEvent.done(Actor.SYSTEM, "user.keep", name, detail));
             }
             return ReconcileLoop.IDLE;
         } catch (IOException e) {
-            LOG.warn("Cannot save the group's users; retrying in {} s: {}", RETRY_DELAY.toSeconds(), e.toString());
+            LOG.warn("Cannot save the site's users; retrying in {} s: {}", RETRY_DELAY.toSeconds(), e.toString());
             return RETRY_DELAY;
         }
     }

@@ -20,7 +20,7 @@ import org.bowline.api.rest.Accounts.UserScope;
 import org.bowline.spi.rest.Role;
 
 /**
- * All users who can sign in on this host: its local users and the group's users. A local user hides a group user with
+ * All users who can sign in on this host: its local users and the group's users. A local user hides a site user with
  * the same name. The setup code exists only while there are no users. Thread-safe; reads never block.
  */
 final class Users {
@@ -198,7 +198,7 @@ final class Users {
     }
 
     /**
-     * Removes the admins that were retained from a former group. Otherwise they would hide group users with the same
+     * Removes the admins that were retained from a former group. Otherwise they would hide site users with the same
      * names, and could still sign in after being removed from the group.
      */
     private void removeRetained(List<User> ofGroup) throws IOException {

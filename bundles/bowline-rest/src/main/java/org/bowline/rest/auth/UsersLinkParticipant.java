@@ -34,7 +34,7 @@ public final class UsersLinkParticipant implements LinkParticipant {
     @Override
     public List<String> overridden() {
         return access.groupUsers.copy().users().stream()
-                .map(user -> "User of the group: " + user.name())
+                .map(user -> "User of the site: " + user.name())
                 .toList();
     }
 

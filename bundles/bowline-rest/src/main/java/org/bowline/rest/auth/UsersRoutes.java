@@ -54,7 +54,7 @@ public final class UsersRoutes implements Routes {
                         .describedAs("Lists the users who can sign in on this host.")
                         .returnsList(Accounts.UserRow.class),
                 Route.of("POST", "/users", Role.ADMIN, this::add)
-                        .describedAs("Adds a user. The scope is 'host' (the default) or 'group'.")
+                        .describedAs("Adds a user. The scope is 'host' (the default) or 'site'.")
                         .withBody(NewUser.class),
                 Route.of("PUT", "/users/{name}/role", Role.ADMIN, this::changeRole)
                         .describedAs("Changes a user's role and ends their sessions.")
@@ -91,11 +91,11 @@ public final class UsersRoutes implements Routes {
     private void add(Exchange exchange) throws IOException {
         NewUser user = exchange.body(NewUser.class);
         String scope = user.scope().orElse("host");
-        if (!scope.equals("host") && !scope.equals("group")) {
-            throw Exchange.invalid("The 'scope' field must be 'host' or 'group'");
+        if (!scope.equals("host") && !scope.equals("site")) {
+            throw Exchange.invalid("The 'scope' field must be 'host' or 'site'");
         }
         accounts.addUser(
-                user.name(), user.role(), scope.equals("group"), user.password().toCharArray(), exchange.actor());
+                user.name(), user.role(), scope.equals("site"), user.password().toCharArray(), exchange.actor());
     }
 
     private void changeRole(Exchange exchange) throws IOException {

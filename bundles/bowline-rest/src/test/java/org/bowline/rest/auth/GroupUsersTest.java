@@ -183,7 +183,7 @@ class GroupUsersTest {
     @Test
     void aJoiningHostBringsNoUsers() throws IOException {
         follower.accounts.addUser("eve", "admin", true, PASSWORD, ROOT);
-        assertThat(new UsersLinkParticipant(follower.access).overridden()).containsExactly("User of the group: eve");
+        assertThat(new UsersLinkParticipant(follower.access).overridden()).containsExactly("User of the site: eve");
 
         follower.link();
         follower.follow();

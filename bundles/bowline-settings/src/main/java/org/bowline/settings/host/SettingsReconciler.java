@@ -163,7 +163,7 @@ public final class SettingsReconciler {
         Outcome outcome = new Outcome();
         all.forEach((pid, stored) -> outcome.values.put(pid, shared.withoutSecrets(stored.values())));
         if (!group.view().id().equals(view.id())) {
-            return false; // the previous group's settings must be carried over first
+            return false; // the previous site's settings must be carried over first
         }
         begin(outcome.values);
         Map<String, Stored> withoutForm = new TreeMap<>(all);

@@ -119,7 +119,7 @@ public final class ClusterChangeCommands {
     @Command(
             scope = "cluster",
             name = "create",
-            description = "Creates the group's cluster. If no hosts are specified, this host is the only node.")
+            description = "Creates the site's cluster. If no hosts are specified, this host is the only node.")
     @Examples({
         "cluster:create plant --dry-run",
         "cluster:create plant --control-plane edge-1,edge-2,edge-3 --worker edge-4"

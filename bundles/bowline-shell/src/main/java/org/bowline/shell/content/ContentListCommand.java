@@ -17,7 +17,7 @@ import org.bowline.spi.shell.Table;
 /** {@code content:list}: lists the content items in the catalog. */
 @Service
 @RequiresRole(Role.VIEWER)
-@Command(scope = "content", name = "list", description = "Lists the group's content items.")
+@Command(scope = "content", name = "list", description = "Lists the site's content items.")
 @Examples("content:list --search nginx")
 public final class ContentListCommand extends PagedContentCommand {
     @Override

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @Command(scope = "diag", name = "audit", description = "Shows the audit log, newest entries first, or verifies it.")
 @Examples({"diag:audit --all --actor ann", "diag:audit --action link.join", "diag:audit --verify --all"})
 public final class AuditCommand extends ListingCommand {
-    @Option(name = "--all", description = "Includes entries from all reachable hosts in the group.")
+    @Option(name = "--all", description = "Includes entries from all reachable hosts of the site.")
     boolean all;
 
     @Option(name = "--limit", description = "The maximum number of entries, from 1 to 1000.")

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @Command(
         scope = "setting",
         name = "get",
-        description = "Lists group and host settings, or shows one setting in detail.")
+        description = "Lists site and host settings, or shows one setting in detail.")
 @Examples({"setting:get", "setting:get bowline.ntp", "setting:get --history"})
 public final class ConfigGetCommand extends ListingCommand {
     private static final Table<Setting> TABLE = new Table<Setting>()

@@ -31,7 +31,7 @@ final class SettingTexts {
     }
 
     static String scope(Setting setting) {
-        return setting.scope() == Setting.Scope.GROUP ? "whole group" : "this host";
+        return setting.scope() == Setting.Scope.GROUP ? "whole site" : "this host";
     }
 
     /** Joins values in the form that {@code setting:set} accepts. Keys and certificates are abbreviated. */

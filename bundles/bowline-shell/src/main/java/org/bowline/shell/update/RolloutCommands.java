@@ -46,7 +46,7 @@ public final class RolloutCommands {
     /** {@code update:apply}: rolls out a release to all hosts. */
     @Service
     @RequiresRole(Role.DEPLOYER)
-    @Command(scope = "update", name = "apply", description = "Rolls out a release to all hosts of the group.")
+    @Command(scope = "update", name = "apply", description = "Rolls out a release to all hosts of the site.")
     @Examples({"update:apply bowline 0.2.0 --dry-run", "update:apply bowline 0.2.0 --first edge-3"})
     public static final class ApplyCommand extends RolloutCommand {
         @Argument(
@@ -81,7 +81,7 @@ public final class RolloutCommands {
     /** {@code update:remove}: removes a plug-in from all hosts. */
     @Service
     @RequiresRole(Role.DEPLOYER)
-    @Command(scope = "update", name = "remove", description = "Removes a plug-in from all hosts of the group.")
+    @Command(scope = "update", name = "remove", description = "Removes a plug-in from all hosts of the site.")
     @Examples("update:remove com.example.hello")
     public static final class RemovePluginCommand extends RolloutCommand {
         @Argument(

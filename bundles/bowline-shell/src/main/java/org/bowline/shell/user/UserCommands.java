@@ -42,7 +42,7 @@ public final class UserCommands {
                     .column("name", UserRow::name)
                     .column("role", UserRow::role)
                     .column("scope", UserRow::scope)
-                    .column("note", row -> row.hidesGroupUser() ? "hides the group user with the same name" : "");
+                    .column("note", row -> row.hidesGroupUser() ? "hides the site user with the same name" : "");
             print(
                     out,
                     table,
@@ -59,7 +59,7 @@ public final class UserCommands {
             scope = "user",
             name = "add",
             description = "Adds a user. Prompts for the password, or reads it from standard input.")
-    @Examples("user:add ann --role admin --group")
+    @Examples("user:add ann --role admin --site")
     public static final class AddUser extends BowlineCommand {
         @Argument(name = "name", description = "The user name.", multiValued = true)
         List<String> words;
@@ -71,15 +71,15 @@ public final class UserCommands {
         String role = "viewer";
 
         @Option(
-                name = "--group",
-                description = "Lets the user sign in on all hosts of the group. Run this on a leader.")
+                name = "--site",
+                description = "Lets the user sign in on all hosts of the site. Run this on a leader.")
         boolean ofGroup;
 
         @Override
         protected int run(CommandOutput out) throws Exception {
             String name = required(words, "user");
             service(Accounts.class).addUser(name, role, ofGroup, password(out, name), out.actor());
-            out.line("%s can sign in on %s as %s.", name, ofGroup ? "all hosts of the group" : "this host", role);
+            out.line("%s can sign in on %s as %s.", name, ofGroup ? "all hosts of the site" : "this host", role);
             return OK;
         }
     }
@@ -130,7 +130,7 @@ public final class UserCommands {
                 accounts.resetPassword(name, password(out, name), out.actor());
             } catch (RefusedException e) {
                 if (Set.of(Refusal.USE_THE_LEADER, Refusal.MAJORITY_LOST).contains(e.refusal())) {
-                    out.warn("Changing a group user's password requires a leader. To sign in without a leader,"
+                    out.warn("Changing a site user's password requires a leader. To sign in without a leader,"
                             + " add a user on this host: user:add NAME --role admin");
                 }
                 throw e;

@@ -50,17 +50,17 @@ class SiteCommandsTest {
     @Test
     void getListsAllSettingsOrShowsOneWithItsStateOnEachHost() throws Exception {
         assertThat(shell.run("", "setting:get").out()).isEqualTo("""
-                        SETTING       SCOPE        VALUES       HOSTS
-                        bowline.ntp   whole group               1 of 2 applied
-                        bowline.log   whole group  level=info   1 of 2 applied
-                        bowline.host  this host    name=edge-1  1 of 1 applied
+                        SETTING       SCOPE       VALUES       HOSTS
+                        bowline.ntp   whole site               1 of 2 applied
+                        bowline.log   whole site  level=info   1 of 2 applied
+                        bowline.host  this host   name=edge-1  1 of 1 applied
                         """);
         assertThat(shell.run("", "setting:get", "bowline.ntp").out())
-                .contains("Time servers, whole group, revision 0")
+                .contains("Time servers, whole site, revision 0")
                 .contains("edge-2 failed: disk full Free some space.");
         Ran json = shell.run("", "setting:get", "bowline.ntp", "-o", "json");
         assertThat(new ObjectMapper().readTree(json.out()).path("scope").asText())
-                .isEqualTo("group");
+                .isEqualTo("site");
         assertThat(shell.run("", "setting:get", "none").code()).isEqualTo(4);
     }
 
@@ -68,7 +68,7 @@ class SiteCommandsTest {
     void aSingleSettingIsShownInTheRequestedFormat() throws Exception {
         assertThat(shell.run("", "setting:get", "bowline.log", "-o", "csv").out())
                 .startsWith("setting,scope,values,")
-                .contains("\nbowline.log,whole group,level=info,");
+                .contains("\nbowline.log,whole site,level=info,");
         assertThat(shell.run("", "setting:get", "bowline.log", "-o", "jsno").code())
                 .isEqualTo(2);
     }

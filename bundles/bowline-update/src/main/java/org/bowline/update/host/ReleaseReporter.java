@@ -76,7 +76,7 @@ public final class ReleaseReporter {
             return;
         }
         refused = next;
-        LOG.error("Refused to install the group's release on this host: {}", refusal.detail());
+        LOG.error("Refused to install the site's release on this host: {}", refusal.detail());
         audit.record(AuditEvent.refused(
                 Actor.SYSTEM,
                 "update.install",

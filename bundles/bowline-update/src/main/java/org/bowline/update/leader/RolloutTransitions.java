@@ -15,7 +15,7 @@ import org.bowline.update.state.Rollout;
 /** Computes the state transitions of a rollout without committing them. */
 record RolloutTransitions(RolloutHosts hosts, CanaryTimer canary, RolloutTiming timing) {
     private static final String TOO_FEW_LEADERS =
-            "Waiting for the other leaders, because the group would lose its quorum if this host updated now";
+            "Waiting for the other leaders, because the site would lose its quorum if this host updated now";
 
     /** Returns the next state of the rollout. */
     Rollout advance(Rollout run, GroupView view, boolean frozen, long now) {

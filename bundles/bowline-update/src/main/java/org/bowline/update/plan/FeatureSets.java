@@ -161,7 +161,7 @@ public final class FeatureSets {
                     known.apply(part.release()).map(old -> jars(old, part)).orElse(Set.of());
             Set<String> next = jars(release, part);
             if (!previous.isEmpty() && !next.isEmpty() && !previous.equals(next)) {
-                throw incompatible("The group already has %s %s with different contents; increase its Bundle-Version"
+                throw incompatible("The site already has %s %s with different contents; increase its Bundle-Version"
                         .formatted(part.feature(), part.version()));
             }
         }

@@ -30,7 +30,7 @@ public final class ReleaseContent implements ContentUser {
         Map<Digest, String> users = new HashMap<>();
         now.desiredReleases()
                 .releases()
-                .forEach(release -> users.put(release, "the hosts of this group, which run it"));
+                .forEach(release -> users.put(release, "the hosts of this site, which run it"));
         now.run()
                 .filter(rollout -> !rollout.finished())
                 .ifPresent(rollout -> Stream.concat(

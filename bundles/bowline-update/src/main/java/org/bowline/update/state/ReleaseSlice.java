@@ -116,7 +116,7 @@ public final class ReleaseSlice {
                     ? Optional.empty()
                     : Optional.of(new Entry<>(value, entry.revision(), entry.actor(), entry.host(), entry.time()));
         } catch (JsonProcessingException | IllegalArgumentException e) {
-            LOG.warn("Ignoring the unreadable entry {} in the group's release state", key, e);
+            LOG.warn("Ignoring the unreadable entry {} in the site's release state", key, e);
             return Optional.empty();
         }
     }

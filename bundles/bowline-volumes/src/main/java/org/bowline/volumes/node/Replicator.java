@@ -327,7 +327,7 @@ public final class Replicator implements ProtocolHandler {
     void awaitSerial(long serial) throws IOException {
         try {
             if (!ConditionWait.until(group::watch, () -> catalog.serial() >= serial, INTERVAL)) {
-                throw new IOException("the host is catching up with the group's state");
+                throw new IOException("the host is catching up with the site's state");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

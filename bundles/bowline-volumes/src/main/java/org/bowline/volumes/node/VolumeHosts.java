@@ -219,7 +219,7 @@ public final class VolumeHosts implements ProtocolHandler {
         };
         try {
             if (!ConditionWait.until(group::watch, caughtUp, INTERVAL)) {
-                throw new IOException("the host is catching up with the group's state");
+                throw new IOException("the host is catching up with the site's state");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -71,7 +71,7 @@ final class ReportedRecoveries {
             return "Run link:follow on this node. Its own etcd data is then set aside";
         }
         if (Epochs.isFrom(group, epoch) || !group.hasState()) {
-            return "This node is waiting for the group's state";
+            return "This node is waiting for the site's state";
         }
         return "This node follows another leader. See \"Recover from a lost quorum\" in the Kubernetes guide";
     }
