@@ -1,5 +1,6 @@
 package org.bowline.power;
 
+import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,14 @@ public record RebootJob(
 
     Target current() {
         return hosts.get(index);
+    }
+
+    /** Returns the current host once it is being drained, unless its reboot has failed or was cancelled. */
+    Set<HostId> restartingHosts() {
+        return switch (stage) {
+            case DRAIN, REBOOT, AWAIT_HOST, UNCORDON, AWAIT_WORKLOADS -> Set.of(current().host());
+            case CHECK, RESUME, UNDO -> Set.of();
+        };
     }
 
     RebootJob at(Stage next) {

@@ -1,5 +1,7 @@
 package org.bowline.power;
 
+import org.bowline.spi.monitoring.PlannedRestarts;
+import java.util.Set;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,9 +53,9 @@ import org.slf4j.LoggerFactory;
  */
 @Component(
         immediate = true,
-        service = {RollingReboots.class, Operations.class, Routes.class})
+        service = {RollingReboots.class, Operations.class, Routes.class, PlannedRestarts.class})
 @RoutePaths("/site/reboot")
-public final class RollingReboots extends OperationLog<RebootJob> implements Routes {
+public final class RollingReboots extends OperationLog<RebootJob> implements Routes, PlannedRestarts {
     public static final RefusalType FAILED = RefusalType.of(
             "reboot-failed",
             409,
@@ -112,6 +114,11 @@ public final class RollingReboots extends OperationLog<RebootJob> implements Rou
         voters.setReady(false);
         cleanup.close();
         runner.close();
+    }
+
+    @Override
+    public Set<HostId> restartingHosts() {
+        return running(SUBJECT).map(run -> run.state().restartingHosts()).orElse(Set.of());
     }
 
     /**

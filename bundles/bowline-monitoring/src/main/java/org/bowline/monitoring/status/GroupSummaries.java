@@ -1,5 +1,7 @@
 package org.bowline.monitoring.status;
 
+import org.bowline.api.identity.HostId;
+import java.util.Set;
 import static org.bowline.spi.monitoring.AreaSummary.count;
 import static org.bowline.spi.monitoring.AreaSummary.names;
 
@@ -22,10 +24,13 @@ final class GroupSummaries {
 
     private GroupSummaries() {}
 
-    /** @param updating whether a rollout is running, during which the versions are expected to differ */
-    static AreaSummary hosts(List<HostRow> hosts, boolean updating) {
+    /**
+     * @param updating whether a rollout is running, during which the versions are expected to differ
+     * @param restarting the hosts that are expected to be unreachable
+     */
+    static AreaSummary hosts(List<HostRow> hosts, boolean updating, Set<HostId> restarting) {
         String figure = count(hosts.size(), "host");
-        for (HostRule rule : rules(hosts, updating)) {
+        for (HostRule rule : rules(hosts, updating, restarting)) {
             List<String> affected = namesOf(hosts, rule.applies());
             if (!affected.isEmpty()) {
                 String label = rule.label().formatted(affected.size());
@@ -38,21 +43,24 @@ final class GroupSummaries {
     }
 
     /** Returns the conditions, most important first. */
-    private static List<HostRule> rules(List<HostRow> hosts, boolean updating) {
+    private static List<HostRule> rules(List<HostRow> hosts, boolean updating, Set<HostId> restarting) {
         String version = hosts.stream()
                 .max(Comparator.comparing(HostRow::self))
                 .map(HostRow::version)
                 .orElse("");
+        Predicate<HostRow> isRestarting = health("unreachable").and(host -> restarting.contains(host.id()));
+        Predicate<HostRow> shouldRun = isRestarting.negate();
         return List.of(
-                new HostRule(health("unreachable"), State.DOWN, "%d unreachable", "No contact with "),
-                new HostRule(health("healthy").negate(), State.WARNING, "%d unhealthy", "A health check fails on "),
-                new HostRule(content("not-synced"), State.WARNING, "%d not synced", "Content is missing on "),
+                new HostRule(shouldRun.and(health("unreachable")), State.DOWN, "%d unreachable", "No contact with "),
+                new HostRule(shouldRun.and(health("healthy").negate()), State.WARNING, "%d unhealthy", "A health check fails on "),
+                new HostRule(shouldRun.and(content("not-synced")), State.WARNING, "%d not synced", "Content is missing on "),
                 new HostRule(host -> host.clock().isPresent(), State.WARNING, "Clocks differ", "The clock is off on "),
                 new HostRule(
                         host -> !host.version().equals(version),
                         updating ? State.BUSY : State.WARNING,
                         "Versions differ",
                         "Another version of Bowline runs on "),
+                new HostRule(isRestarting, State.BUSY, "%d restarting", "Waiting for "),
                 new HostRule(content("syncing"), State.BUSY, "Syncing", "Content is being copied to "));
     }
 

@@ -20,37 +20,106 @@ import org.bowline.spi.monitoring.SiteStatus.Incident;
  * Groups the problems of a site by their cause. A pure function of its components. All unreachable hosts count as one
  * cause, because they often share a switch or a power supply.
  *
- * @param nodes the nodes of the cluster; empty if there is none
+ * @param planned the nodes, and what the running operations do to them
  * @param findings the results of the site checks, outages first
  */
 record Incidents(
-        List<HostRow> hosts, List<ClusterView.Node> nodes, Optional<RolloutView> rollout, List<Finding> findings) {
+        List<HostRow> hosts, PlannedChanges planned, Optional<RolloutView> rollout, List<Finding> findings) {
     private static final String KUBERNETES = "kubernetes"; // the subject of the driver's finding
+    private static final String LOST_HOSTS = "lost-hosts";
     private static final String DETAILS = "Details";
     private static final int MAX_EFFECTS = 6;
+    private static final int MAX_SEPARATE = 8; // findings without a known cause; the others form one incident
 
     /** Returns the incidents, outages first. */
     List<Incident> list() {
         List<Incident> incidents = new ArrayList<>();
         List<Finding> rest = new ArrayList<>(findings);
-        List<HostRow> lost = hostsWith("unreachable");
-        if (!lost.isEmpty()) {
-            incidents.add(lostHosts(lost, take(rest, this::followsFromLostHost)));
-        }
-        Optional<Finding> kubernetes =
-                rest.stream().filter(one -> isKubernetes(one) && one.outage()).findFirst();
-        if (kubernetes.isPresent()) {
-            rest.remove(kubernetes.get());
-            incidents.add(incident(kubernetes.get(), take(rest, Incidents::needsKubernetes)));
-        }
-        if (kubernetes.isEmpty() && rest.stream().noneMatch(Incidents::isKubernetes)) { // the driver knows more
-            failedNodes().ifPresent(incidents::add);
-        }
+        unreachableHosts(rest).ifPresent(incidents::add);
+        Optional<Incident> ofNodes = kubernetes(rest).or(this::failedNodes); // the driver knows more
+        ofNodes.ifPresent(incidents::add);
+        unreadableState(rest).ifPresent(incidents::add);
         stoppedRollout().ifPresent(incidents::add);
-        unhealthyHosts().ifPresent(incidents::add);
-        rest.forEach(finding -> incidents.add(incident(finding, List.of())));
+        unhealthyHosts(ofNodes.isPresent()).ifPresent(incidents::add);
+        incidents.addAll(separately(rest));
         incidents.sort(Comparator.comparing(incident -> !incident.outage()));
         return incidents;
+    }
+
+    /** Takes the effects of unreachable hosts. A planned restart is an incident only if something is down. */
+    private Optional<Incident> unreachableHosts(List<Finding> rest) {
+        List<HostRow> unreachable = hostsWith("unreachable");
+        if (unreachable.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Finding> effects = take(rest, this::followsFromLostHost);
+        if (!unreachable.stream().allMatch(host -> planned.restarting().contains(host.id()))) {
+            return Optional.of(lostHosts(unreachable, effects));
+        }
+        List<Finding> outages = effects.stream().filter(Finding::outage).toList();
+        if (outages.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Incident(
+                LOST_HOSTS,
+                subjectOf(unreachable, "is", "are") + " restarting",
+                "",
+                summarise(outages),
+                "The restart is planned. No action is needed unless it fails.",
+                "/activity",
+                "Show the progress",
+                true));
+    }
+
+    /** Takes the driver's finding with its effects, and drops it if it only describes a planned change. */
+    private Optional<Incident> kubernetes(List<Finding> rest) {
+        Optional<Finding> found = take(rest, Incidents::isKubernetes).stream().findFirst();
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        Finding cause = found.get();
+        if (cause.outage()) {
+            String text = cause.reason().detail();
+            Predicate<Finding> hasSameCause = one -> one.reason().detail().contains(text);
+            return Optional.of(incident(cause, take(rest, hasSameCause.or(Incidents::needsKubernetes))));
+        }
+        if (!cause.alert() && planned.explainsTheNodes()) {
+            return Optional.empty();
+        }
+        return Optional.of(incident(cause, take(rest, Incidents::needsKubernetes)));
+    }
+
+    /** Takes what is unknown although Kubernetes works, for example because only one API server is down. */
+    private Optional<Incident> unreadableState(List<Finding> rest) {
+        List<Finding> unknown = take(rest, Incidents::needsKubernetes);
+        if (unknown.isEmpty() || planned.explainsTheNodes()) {
+            return Optional.empty();
+        }
+        Finding first = unknown.get(0);
+        Finding cause = new Finding(
+                KUBERNETES,
+                new Reason("The state of Kubernetes cannot be read", first.reason().fix()),
+                "/cluster",
+                unknown.stream().anyMatch(Finding::outage));
+        return Optional.of(unknown.size() == 1 ? incident(first, List.of()) : incident(cause, unknown));
+    }
+
+    private static List<Incident> separately(List<Finding> findings) {
+        int shown = findings.size() > MAX_SEPARATE ? MAX_SEPARATE - 1 : findings.size();
+        List<Incident> incidents = new ArrayList<>();
+        findings.subList(0, shown).forEach(finding -> incidents.add(incident(finding, List.of())));
+        List<Finding> others = findings.subList(shown, findings.size());
+        if (!others.isEmpty()) {
+            Reason count = new Reason("There are " + others.size() + " more problems", "");
+            Finding first = others.get(0);
+            incidents.add(incident(new Finding("more", count, first.page(), first.outage()), others));
+        }
+        return incidents;
+    }
+
+    /** Returns the hosts' names, followed by the verb that fits their number. */
+    private static String subjectOf(List<HostRow> hosts, String singular, String plural) {
+        return names(hosts.stream().map(HostRow::name).toList()) + " " + (hosts.size() == 1 ? singular : plural);
     }
 
     /** Removes the matching findings from the list, and returns them. */
@@ -83,7 +152,6 @@ record Incidents(
     }
 
     private Incident lostHosts(List<HostRow> lost, List<Finding> effects) {
-        String names = names(lost.stream().map(HostRow::name).toList());
         boolean inCluster = lost.stream().anyMatch(host -> host.role().isPresent());
         Optional<Finding> repair =
                 effects.stream().filter(effect -> !effect.action().isEmpty()).findFirst();
@@ -94,8 +162,8 @@ record Incidents(
                 .filter(effect -> lost.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
                 .toList();
         return new Incident(
-                "lost-hosts",
-                names + (lost.size() == 1 ? " is unreachable" : " are unreachable"),
+                LOST_HOSTS,
+                subjectOf(lost, "is", "are") + " unreachable",
                 "",
                 summarise(shown),
                 "Check the power, the network and the agent. If a host is lost for good, " + ifLost + ".",
@@ -111,7 +179,7 @@ record Incidents(
 
     private Optional<Incident> failedNodes() {
         List<ClusterView.Node> failed =
-                nodes.stream().filter(node -> node.state() == NodeState.FAILED).toList();
+                planned.nodes().stream().filter(node -> node.state() == NodeState.FAILED).toList();
         String names = names(failed.stream().map(ClusterView.Node::name).toList());
         String title = failed.size() == 1 ? "The node " + names + " has failed" : "The nodes " + names + " have failed";
         return failed.stream()
@@ -130,10 +198,12 @@ record Incidents(
                         "/updates"));
     }
 
-    private Optional<Incident> unhealthyHosts() {
-        List<HostRow> unhealthy = hostsWith("unhealthy");
-        String title = names(unhealthy.stream().map(HostRow::name).toList())
-                + (unhealthy.size() == 1 ? " needs attention" : " need attention");
+    /** @param nodesReported whether another incident covers the problems of nodes, which also make hosts unhealthy */
+    private Optional<Incident> unhealthyHosts(boolean nodesReported) {
+        List<HostRow> unhealthy = hostsWith("unhealthy").stream()
+                .filter(host -> !(nodesReported && repeatsItsNode(host)))
+                .toList();
+        String title = subjectOf(unhealthy, "needs", "need") + " attention";
         return unhealthy.stream().findFirst().map(first -> {
             String reason = unhealthy.size() == 1
                     ? first.health().reason()
@@ -141,6 +211,12 @@ record Incidents(
             return warning(
                     "unhealthy-hosts", title, new Reason(reason, first.health().fix()), "/hosts");
         });
+    }
+
+    private boolean repeatsItsNode(HostRow host) {
+        return planned.nodes().stream()
+                .filter(node -> node.host().equals(host.id()) && !node.reason().isEmpty())
+                .anyMatch(node -> host.health().reason().endsWith(node.reason()));
     }
 
     private static Incident warning(String subject, String title, Reason reason, String page) {
@@ -168,7 +244,7 @@ record Incidents(
         effects.subList(0, shown)
                 .forEach(effect -> lines.add(firstSentence(effect.reason().detail())));
         if (shown < effects.size()) {
-            lines.add((effects.size() - shown) + " more problems have the same cause");
+            lines.add("And " + (effects.size() - shown) + " more");
         }
         return lines;
     }

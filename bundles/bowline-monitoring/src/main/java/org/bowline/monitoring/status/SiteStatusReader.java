@@ -1,5 +1,9 @@
 package org.bowline.monitoring.status;
 
+import org.bowline.spi.monitoring.PlannedRestarts;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.Set;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +69,15 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
             areas = List.copyOf(areas);
             problems = List.copyOf(problems);
         }
+
+        /** Returns what fits into a response. Outages and findings that offer a repair are kept first. */
+        Summaries shortened() {
+            Set<Finding> kept = problems.stream()
+                    .sorted(Comparator.comparing(finding -> !finding.outage() && finding.action().isEmpty()))
+                    .limit(MAX_SHARED_PROBLEMS)
+                    .collect(Collectors.toSet());
+            return new Summaries(areas, problems.stream().filter(kept::contains).toList());
+        }
     }
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -75,6 +88,9 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Updates updates;
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<PlannedRestarts> restarts = List.of();
 
     private final Group group;
     private final Rpc rpc;
@@ -95,36 +111,51 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
                 Optional.ofNullable(updates).flatMap(current -> current.view().rollout());
         boolean updating =
                 rollout.filter(one -> one.state() == RolloutView.State.RUNNING).isPresent();
+        List<ClusterView.Node> nodes = cluster.flatMap(ClusterView::cluster)
+                .map(ClusterView.Details::nodes)
+                .orElse(List.of());
+        PlannedChanges planned = PlannedChanges.of(rebootingHosts(), rollout, nodes);
         GroupView view = group.view();
         Optional<Summaries> ofVoter = view.voter() ? Optional.of(local()) : askVoter(view);
+        List<Finding> findings = ofVoter.map(Summaries::problems).orElseGet(problems::problems);
+        List<SiteStatus.Incident> incidents = new Incidents(hosts.orElse(List.of()), planned, rollout, findings).list();
 
         List<AreaSummary> reported = new ArrayList<>();
-        hosts.ifPresent(rows -> reported.add(GroupSummaries.hosts(rows, updating)));
+        hosts.ifPresent(rows -> reported.add(GroupSummaries.hosts(rows, updating, planned.restarting())));
         cluster.map(GroupSummaries::cluster).ifPresent(reported::add);
         ofVoter.map(Summaries::areas).ifPresent(reported::addAll);
         String missing = ofVoter.isPresent() ? NO_MODULE : "No leader responds";
+        boolean allPlanned = incidents.isEmpty() && planned.explainsTheNodes();
         List<AreaSummary> areas = Stream.of(Area.values())
                 .map(area -> reported.stream()
                         .filter(summary -> summary.area() == area)
                         .findFirst()
                         .orElse(AreaSummary.unknown(area, missing)))
+                .map(summary -> allPlanned ? duringPlannedChange(summary) : summary)
                 .toList();
-        Incidents incidents = new Incidents(
-                hosts.orElse(List.of()),
-                cluster.flatMap(ClusterView::cluster)
-                        .map(ClusterView.Details::nodes)
-                        .orElse(List.of()),
-                rollout,
-                ofVoter.map(Summaries::problems).orElseGet(problems::problems));
-        return SiteStatus.of(areas, incidents.list());
+        return SiteStatus.of(areas, incidents);
+    }
+
+    private Set<HostId> rebootingHosts() {
+        return restarts.stream()
+                .flatMap(module -> module.restartingHosts().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** A node that is down on purpose degrades what runs on it. That is neither an alarm nor healthy. */
+    private static AreaSummary duringPlannedChange(AreaSummary summary) {
+        boolean needsNodes = summary.area() != Area.HOSTS && summary.area() != Area.BACKUPS;
+        return needsNodes && summary.state() == AreaSummary.State.WARNING
+                ? new AreaSummary(
+                        summary.area(), AreaSummary.State.BUSY, summary.figure(), summary.label(), summary.detail())
+                : summary;
     }
 
     private Summaries local() {
         List<AreaSummary> areas = problems.checks().stream()
                 .flatMap(check -> summarise(check).stream())
                 .toList();
-        return new Summaries(
-                areas, problems.problems().stream().limit(MAX_SHARED_PROBLEMS).toList());
+        return new Summaries(areas, problems.problems());
     }
 
     private static Optional<AreaSummary> summarise(SiteCheck check) {
@@ -163,7 +194,7 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
             throw new IOException("this host is not a leader");
         }
         Rpc.serve(channel, (client, request) -> switch (request.operation(Query.class)) {
-            case SUMMARIES -> local();
+            case SUMMARIES -> local().shortened();
         });
     }
 

@@ -1,5 +1,7 @@
 package org.bowline.monitoring.status;
 
+import org.bowline.api.identity.HostId;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -39,7 +41,7 @@ class IncidentsTest {
             new Finding("backup", new Reason("The backup is old. It failed twice", "Free space."), "/backups", false);
 
     private static List<Incident> incidents(HostRow host, Finding... findings) {
-        return new Incidents(List.of(host), List.of(), Optional.empty(), List.of(findings)).list();
+        return new Incidents(List.of(host), nodes(), Optional.empty(), List.of(findings)).list();
     }
 
     private static Finding kubernetes(Reason reason, boolean outage) {
@@ -86,13 +88,25 @@ class IncidentsTest {
                 .containsExactly(List.of("The API is unavailable", "The shop is unknown"));
     }
 
+    private static PlannedChanges nodes(ClusterView.Node... nodes) {
+        return new PlannedChanges(Set.of(), List.of(nodes));
+    }
+
+    private static List<Incident> incidents(HostRow host, PlannedChanges planned, Finding... findings) {
+        return new Incidents(List.of(host), planned, Optional.empty(), List.of(findings)).list();
+    }
+
     private static ClusterView.Node failedNode(String name) {
+        return node(FakeClusters.ALPHA, name, ClusterView.NodeState.FAILED);
+    }
+
+    private static ClusterView.Node node(HostId host, String name, ClusterView.NodeState state) {
         return new ClusterView.Node(
-                FakeClusters.ALPHA,
+                host,
                 name,
                 "192.0.2.1",
                 NodeRole.WORKER,
-                ClusterView.NodeState.FAILED,
+                state,
                 "kubelet exits",
                 "",
                 Map.of(),
@@ -105,7 +119,7 @@ class IncidentsTest {
     void severalFailedNodesAreOneIncident() {
         List<ClusterView.Node> failed = List.of(failedNode("alpha"), failedNode("gamma"));
 
-        assertThat(new Incidents(List.of(), failed, Optional.empty(), List.of()).list())
+        assertThat(new Incidents(List.of(), new PlannedChanges(Set.of(), failed), Optional.empty(), List.of()).list())
                 .singleElement()
                 .satisfies(incident -> assertThat(incident.title()).contains("alpha", "gamma", "have failed"));
     }
@@ -115,16 +129,76 @@ class IncidentsTest {
         ClusterView.Node failed = failedNode("alpha");
         Finding lost = kubernetes(LOST_HOST.reason("beta is unreachable", ""), false);
 
-        assertThat(new Incidents(List.of(LOST), List.of(failed), Optional.empty(), List.of(lost)).list())
+        assertThat(new Incidents(List.of(LOST), nodes(failed), Optional.empty(), List.of(lost)).list())
                 .extracting(Incident::title)
                 .containsExactly("beta is unreachable", "The node alpha has failed");
+    }
+
+    @Test
+    void aPlannedRestartIsAnIncidentOnlyForAnOutageAndNeverOffersARestore() {
+        PlannedChanges reboot = new PlannedChanges(Set.of(LOST.id()), List.of());
+
+        assertThat(incidents(LOST, reboot, VOLUME_LOST)).isEmpty();
+        assertThat(incidents(LOST, reboot, SHOP_DOWN, VOLUME_LOST))
+                .extracting(Incident::title, Incident::effects, Incident::page)
+                .containsExactly(tuple("beta is restarting", List.of("The shop is down"), "/activity"));
+    }
+
+    @Test
+    void aNodeThatIsJoiningIsNoIncidentUnlessAnotherNodeOrEtcdHasAProblem() {
+        ClusterView.Node joining = node(FakeClusters.BETA, "beta", ClusterView.NodeState.JOINING);
+        Finding notStarted = kubernetes(new Reason("beta: The node has not started", ""), false);
+        Finding etcdAlarm = new Finding("kubernetes", new Reason("etcd is full", ""), "/cluster", false, true);
+
+        assertThat(incidents(HEALTHY, nodes(joining), notStarted, SHOP_UNKNOWN)).isEmpty();
+        assertThat(incidents(HEALTHY, nodes(joining, failedNode("alpha")), notStarted)).hasSize(1);
+        assertThat(incidents(HEALTHY, nodes(joining), etcdAlarm)).hasSize(1);
+        assertThat(incidents(HEALTHY, nodes(), notStarted)).hasSize(1);
+    }
+
+    @Test
+    void aFailedNodeDoesNotAlsoMakeItsHostAnIncident() {
+        PlannedChanges failed = nodes(node(HEALTHY.id(), "beta", ClusterView.NodeState.FAILED));
+
+        assertThat(incidents(TestRows.withHealth(HEALTHY, "unhealthy", "Cluster role: kubelet exits"), failed))
+                .hasSize(1);
+        assertThat(incidents(TestRows.withHealth(HEALTHY, "unhealthy", "The disk is full"), failed))
+                .hasSize(2);
+    }
+
+    @Test
+    void unknownStatesAreOneIncidentEvenIfTheDriverReportsNothing() {
+        Finding[] many = IntStream.range(0, 150).mapToObj(number -> SHOP_UNKNOWN).toArray(Finding[]::new);
+
+        assertThat(incidents(HEALTHY, many)).singleElement().matches(Incident::outage);
+    }
+
+    @Test
+    void applicationsThatQuoteAnOutageOfTheNetworkBelongToIt() {
+        Finding dns = kubernetes(new Reason("Cluster DNS does not answer", ""), true);
+        Finding shop = new Finding(
+                "application/shop", new Reason("The shop is down. Cluster DNS does not answer", ""), "/shop", true);
+
+        assertThat(incidents(HEALTHY, dns, shop))
+                .extracting(Incident::effects)
+                .containsExactly(List.of("The shop is down"));
+    }
+
+    @Test
+    void manyUnrelatedProblemsDoNotFillThePage() {
+        Finding[] many = IntStream.range(0, 50).mapToObj(number -> OLD_BACKUP).toArray(Finding[]::new);
+
+        assertThat(incidents(HEALTHY, many))
+                .extracting(Incident::title)
+                .hasSize(8)
+                .endsWith("There are 43 more problems");
     }
 
     @Test
     void manyEffectsAreCounted() {
         Finding[] many = IntStream.range(0, 100).mapToObj(number -> SHOP_DOWN).toArray(Finding[]::new);
 
-        assertThat(incidents(LOST, many).get(0).effects()).hasSize(6).endsWith("95 more problems have the same cause");
+        assertThat(incidents(LOST, many).get(0).effects()).hasSize(6).endsWith("And 95 more");
     }
 
     @Test
@@ -148,7 +222,7 @@ class IncidentsTest {
                     Instant.EPOCH,
                     List.of());
 
-            assertThat(new Incidents(List.of(), List.of(), Optional.of(rollout), List.of()).list())
+            assertThat(new Incidents(List.of(), nodes(), Optional.of(rollout), List.of()).list())
                     .extracting(Incident::page)
                     .isEqualTo(state == RolloutView.State.STOPPED ? List.of("/updates") : List.of());
         }

@@ -1,5 +1,6 @@
 package org.bowline.monitoring.status;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -171,11 +172,11 @@ class SiteStatusReaderTest {
         HostRow unhealthy = TestRows.withHealth(HOST, "unhealthy", "The disk is full");
         HostRow unreachable = TestRows.withHealth(HOST, "unreachable", "");
 
-        assertThat(GroupSummaries.hosts(List.of(HOST, syncing), false).state()).isEqualTo(State.BUSY);
-        assertThat(GroupSummaries.hosts(List.of(syncing, older), false).label()).isEqualTo("Versions differ");
-        assertThat(GroupSummaries.hosts(List.of(older, unhealthy), false).label())
+        assertThat(GroupSummaries.hosts(List.of(HOST, syncing), false, Set.of()).state()).isEqualTo(State.BUSY);
+        assertThat(GroupSummaries.hosts(List.of(syncing, older), false, Set.of()).label()).isEqualTo("Versions differ");
+        assertThat(GroupSummaries.hosts(List.of(older, unhealthy), false, Set.of()).label())
                 .isEqualTo("1 unhealthy");
-        assertThat(GroupSummaries.hosts(List.of(unhealthy, unreachable), false))
+        assertThat(GroupSummaries.hosts(List.of(unhealthy, unreachable), false, Set.of()))
                 .isEqualTo(new AreaSummary(Area.HOSTS, State.DOWN, "2 hosts", "1 unreachable", "No contact with beta"));
     }
 
@@ -205,8 +206,8 @@ class SiteStatusReaderTest {
     void versionsMayDifferDuringARollout() {
         List<HostRow> hosts = List.of(HOST, TestRows.withVersion(HOST, "0.0.9"));
 
-        assertThat(GroupSummaries.hosts(hosts, true).state()).isEqualTo(State.BUSY);
-        assertThat(GroupSummaries.hosts(hosts, false).state()).isEqualTo(State.WARNING);
+        assertThat(GroupSummaries.hosts(hosts, true, Set.of()).state()).isEqualTo(State.BUSY);
+        assertThat(GroupSummaries.hosts(hosts, false, Set.of()).state()).isEqualTo(State.WARNING);
     }
 
     @Test
@@ -238,5 +239,13 @@ class SiteStatusReaderTest {
                 Optional.of(down),
                 List.of(),
                 List.of());
+    }
+
+    @Test
+    void aHostThatIsRestartedOnPurposeIsBusyRatherThanDown() {
+        List<HostRow> hosts = List.of(TestRows.withHealth(HOST, "unreachable", ""));
+
+        assertThat(GroupSummaries.hosts(hosts, false, Set.of(HOST.id())).state()).isEqualTo(State.BUSY);
+        assertThat(GroupSummaries.hosts(hosts, false, Set.of(FakeClusters.ALPHA)).state()).isEqualTo(State.DOWN);
     }
 }
