@@ -12,6 +12,7 @@ final class RemoteInput extends BulkInputStream {
     private final FrameWriter writer;
     // guarded by this
     private byte @Nullable [] received;
+    private boolean aborted;
     private boolean requested;
     private int position;
 
@@ -29,9 +30,10 @@ final class RemoteInput extends BulkInputStream {
         }
     }
 
-    /** Ends the input and wakes any blocked reader. */
-    void end() {
-        receive(END);
+    /** Makes further reads fail, unless the input is complete. A command must not mistake a part for the whole. */
+    synchronized void abort() {
+        aborted = true;
+        notifyAll();
     }
 
     @Override
@@ -54,6 +56,9 @@ final class RemoteInput extends BulkInputStream {
 
     private byte[] await() throws InterruptedIOException {
         while (received == null) {
+            if (aborted) {
+                throw new ClientGoneException();
+            }
             if (!requested) {
                 requested = true;
                 writer.put(new ShellFrame(ShellFrame.READ, END));

@@ -297,7 +297,7 @@ final class SingleCommandSession implements ClientSession {
 
     @Override
     public void hangUp() {
-        in.end();
+        in.abort();
         session.close();
     }
 }

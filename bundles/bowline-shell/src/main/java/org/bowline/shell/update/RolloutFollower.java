@@ -22,7 +22,7 @@ record RolloutFollower(CommandOutput out, ServiceLookup services) {
      * @return the exit code: 9 if the rollout stopped or did not reach every host, 5 if it failed or was rolled back
      */
     int follow(String id, Duration limit) throws RefusedException, InterruptedException {
-        resumeAfterRestart(limit);
+        out.resumeWith("update:status", "--rollout", id, "--wait", String.valueOf(Math.max(1, limit.toSeconds())));
         Optional<RolloutView> last = new ServiceWait<>(services, Updates.class, Updates::watch)
                 .follow(
                         "The rollout " + id,
@@ -39,11 +39,6 @@ record RolloutFollower(CommandOutput out, ServiceLookup services) {
             return BowlineCommand.PARTIAL_FAILURE;
         }
         return outcome(last.get());
-    }
-
-    /** Makes the client continue to wait if the rollout restarts this agent, or replaces its shell. */
-    void resumeAfterRestart(Duration limit) {
-        out.resumeWith("update:status", "--wait", String.valueOf(Math.max(1, limit.toSeconds())));
     }
 
     private void show(RolloutView newest, String id) {

@@ -61,13 +61,18 @@ public final class UpdateStatusCommand extends ListingCommand {
     @Option(name = "--wait", description = "Seconds to wait for the rollout to finish. Exits with code 8 on timeout.")
     String wait = "0";
 
+    @Option(name = "--rollout", description = "Only waits for the rollout with this id, and reports its result.")
+    String rolloutId = "";
+
     @Option(name = "--history", description = "Lists past rollouts instead, with who signed and started each one.")
     boolean history;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
         Duration limit = waitTime(wait);
-
+        if (!rolloutId.isEmpty()) {
+            return new RolloutFollower(out, services()).follow(rolloutId, limit);
+        }
         int code = limit.isZero() ? OK : follow(out, limit);
         UpdatesView view = service(Updates.class).view();
         if (history) {
@@ -83,17 +88,17 @@ public final class UpdateStatusCommand extends ListingCommand {
 
     private int follow(CommandOutput out, Duration limit) throws Exception {
         long end = System.nanoTime() + limit.toNanos();
-        RolloutFollower follower = new RolloutFollower(out, services());
-        follower.resumeAfterRestart(limit);
-        new ServiceWait<>(services(), Updates.class, Updates::watch)
-                .until(
-                        updates -> updates.view().rollout().isPresent(),
-                        limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
+        out.resumeWith("update:status");
+        ServiceWait<Updates> updates = new ServiceWait<>(services(), Updates.class, Updates::watch);
+        updates.until(service -> true, limit); // the agent may still be starting
+        updates.until(
+                service -> service.view().rollout().isPresent(),
+                limit.compareTo(STARTUP_TIMEOUT) < 0 ? limit : STARTUP_TIMEOUT);
         RolloutView rollout = service(Updates.class)
                 .view()
                 .rollout()
                 .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There have been no rollouts yet."));
-        return follower.follow(rollout.id(), Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+        return new RolloutFollower(out, services()).follow(rollout.id(), Duration.ofNanos(Math.max(0, end - System.nanoTime())));
     }
 
     private static void printSummary(CommandOutput out, UpdatesView view) {
