@@ -93,7 +93,7 @@ function join(path: string, count: number, files: Picked[]): Picked {
       return whole === path && Number(own) === number && Number(of) === count;
     });
     if (!part) {
-      const detail = `${path}.part${number}of${count} is missing`;
+      const detail = `${path}.part${String(number).padStart(String(count).length, '0')}of${count} is missing`;
       const fix = `Select all ${count} parts together.`;
       throw refused({ type: 'about:blank', status: 400, title: 'The package is incomplete', detail, fix });
     }

@@ -44,7 +44,7 @@ import org.bowline.cli.CliException;
  * @param path the package, or any part of a split package
  */
 public record PackageFile(Path path) {
-    private static final Pattern PART = Pattern.compile("(.*\\.part)\\d+of([1-9]\\d{0,5})");
+    private static final Pattern PART = Pattern.compile("(.*)\\.part\\d+of([1-9]\\d{0,5})");
 
     /** Returns whether a file appears to be a package or a part of one. */
     public static boolean isPackage(Path file) throws IOException {
@@ -207,14 +207,21 @@ public record PackageFile(Path path) {
         }
     }
 
+    /** Returns the path of one part. Its number has leading zeros, so that a shell sorts the parts correctly. */
+    static Path part(String whole, int number, int count) {
+        String zeros = "0".repeat(String.valueOf(count).length() - String.valueOf(number).length());
+        return Path.of(whole + ".part" + zeros + number + "of" + count);
+    }
+
     private List<Path> parts() throws CliException {
         Matcher name = PART.matcher(path.toString());
         if (!name.matches()) {
             return List.of(path);
         }
         List<Path> parts = new ArrayList<>();
-        for (int i = 1; i <= Integer.parseInt(name.group(2)); i++) {
-            Path part = Path.of(name.group(1) + i + "of" + name.group(2));
+        int count = Integer.parseInt(name.group(2));
+        for (int i = 1; i <= count; i++) {
+            Path part = part(name.group(1), i, count);
             if (!Files.isRegularFile(part)) {
                 throw CliException.notFound("File not found: " + part, "Put all parts in the same directory");
             }

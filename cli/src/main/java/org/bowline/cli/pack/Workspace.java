@@ -64,7 +64,7 @@ final class Workspace implements Closeable {
         }
         List<Path> published = new ArrayList<>();
         for (int i = 1; i <= parts.count; i++) {
-            Path target = parts.count == 1 ? output : Path.of(output + ".part" + i + "of" + parts.count);
+            Path target = parts.count == 1 ? output : PackageFile.part(output.toString(), i, parts.count);
             AtomicFiles.force(part(i));
             AtomicFiles.move(part(i), target);
             published.add(target);

@@ -1,5 +1,6 @@
 package org.bowline.cli.pack;
 
+import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -287,5 +288,12 @@ class PackApplicationTest {
             forms.put(blob.digest().value(), blob.form());
         }
         return forms;
+    }
+
+    @Test
+    void theNamesOfTenOrMorePartsSortInTheirOrder() {
+        assertThat(IntStream.rangeClosed(1, 12).mapToObj(number -> PackageFile.part("app.tar", number, 12)))
+                .isSorted()
+                .startsWith(Path.of("app.tar.part01of12"));
     }
 }
