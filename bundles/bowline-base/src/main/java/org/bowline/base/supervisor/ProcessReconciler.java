@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Reconciles one process with its spec. Each step does as much as it can without blocking:
  *
  * <pre>
- * stopped -> prepared -> running -> snapshot (upgrades only) -> stopping -> stopped
+ * stopped -> prepared -> running -> backup (upgrades only) -> stopping -> stopped
  *    ^ backoff, if the process exited unexpectedly                            |
  * </pre>
  *
@@ -38,7 +38,7 @@ final class ProcessReconciler {
     private final ProcessLog log;
     private final ExitCause exitCause;
     private final Backoff restarts;
-    private final UpgradeSnapshot snapshot;
+    private final UpgradeBackup backup;
     private volatile Optional<RunningProcess> running;
     private Optional<OneShotCommand> preparing = Optional.empty();
     private Optional<ProcessSpec> current = Optional.empty();
@@ -55,7 +55,7 @@ final class ProcessReconciler {
         this.log = log;
         this.exitCause = exitCause;
         this.restarts = new Backoff(System::nanoTime, limits.pause(), limits.maxPause());
-        this.snapshot = new UpgradeSnapshot(records, limits);
+        this.backup = new UpgradeBackup(records, limits);
         running = adopt();
     }
 
@@ -143,7 +143,7 @@ final class ProcessReconciler {
 
     /** Kills any running helper commands, but leaves the main process running. */
     void detach() throws IOException {
-        snapshot.close();
+        backup.close();
         if (preparing.isPresent()) {
             preparing.get().close();
             preparing = Optional.empty();
@@ -175,25 +175,25 @@ final class ProcessReconciler {
     }
 
     /**
-     * A failed snapshot blocks the upgrade only if the old process is healthy, so that a broken version can still be
+     * A failed backup blocks the upgrade only if the old process is healthy, so that a broken version can still be
      * replaced.
      */
     private void upgrade(RunningProcess old, ProcessSpec next) throws IOException {
-        if (!old.process().alive() || snapshot.step(next)) {
+        if (!old.process().alive() || backup.step(next)) {
             end(old);
             return;
         }
         old.probe().poll(old.health(), next.folder(), next.secret());
-        if (snapshot.failure().isPresent() && !old.probe().isHealthy()) {
+        if (backup.failure().isPresent() && !old.probe().isHealthy()) {
             LOG.warn(
-                    "Starting {} without a snapshot: the snapshot failed and the old version is unhealthy",
+                    "Starting {} without a backup: the backup failed and the old version is unhealthy",
                     next.title());
             end(old);
         }
     }
 
     private void end(RunningProcess process) throws IOException {
-        snapshot.close();
+        backup.close();
         if (process.end()) {
             Files.deleteIfExists(records.processFile());
             running = Optional.empty();
@@ -292,7 +292,7 @@ final class ProcessReconciler {
     }
 
     private ProcessStatus statusOf(ProcessSpec spec) {
-        Optional<Failure> problem = failure.or(snapshot::failure);
+        Optional<Failure> problem = failure.or(backup::failure);
         if (problem.isPresent()) {
             return ProcessStatus.failed(spec, problem.get());
         }

@@ -17,7 +17,7 @@ import org.bowline.base.hash.Sha256;
  * @param folder the working and data directory
  * @param texts the contents of files to write to that directory, by name; kept up to date while the process runs,
  *     without restarting it
- * @param snapshot the command to run before the previous version's process is stopped
+ * @param backup the command to run before the previous version's process is stopped
  * @param prepare the command that must succeed before each start
  * @param start the command that starts the process
  * @param health the health check; without one, the process is healthy once it has outlived the restart delay
@@ -30,7 +30,7 @@ public record ProcessSpec(
         Digest content,
         Path folder,
         Map<String, String> texts,
-        Optional<PreparedCommand> snapshot,
+        Optional<PreparedCommand> backup,
         Optional<PreparedCommand> prepare,
         PreparedCommand start,
         Optional<HealthProbe> health,

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests switching a cluster to another version of its provider. */
 class ProcessUpgradeTest {
     private static final String LONG_RUNNING = "start: echo $$ >pid; exec sleep 1000\n";
-    private static final String NO_SNAPSHOT = "snapshot: echo disk full; test -e space\n";
+    private static final String NO_BACKUP = "backup: echo disk full; test -e space\n";
 
     @TempDir
     Path data;
@@ -88,8 +88,8 @@ class ProcessUpgradeTest {
     }
 
     @Test
-    void oneSnapshotIsTakenWhileTheOldProcessRuns() throws Exception {
-        String role = LONG_RUNNING + "snapshot: kill -0 $(cat pid) && cat pid >>snapshots";
+    void oneBackupIsTakenWhileTheOldProcessRuns() throws Exception {
+        String role = LONG_RUNNING + "backup: kill -0 $(cat pid) && cat pid >>backups";
         machine.running(machine.version(1, role));
         long old = machine.process("pid");
         Assignment second = machine.version(2, role);
@@ -98,13 +98,13 @@ class ProcessUpgradeTest {
         machine.driver.stop(false);
         machine.running(second);
 
-        assertThat(machine.file("snapshots")).hasContent(String.valueOf(old));
+        assertThat(machine.file("backups")).hasContent(String.valueOf(old));
     }
 
     @Test
-    void aHealthyProcessKeepsRunningUntilTheSnapshotSucceeds() throws Exception {
+    void aHealthyProcessKeepsRunningUntilTheBackupSucceeds() throws Exception {
         Assignment first = machine.version(1, Machine.GATED);
-        Assignment second = machine.version(2, LONG_RUNNING + NO_SNAPSHOT);
+        Assignment second = machine.version(2, LONG_RUNNING + NO_BACKUP);
         long old = machine.allow(first);
 
         assertThat(machine.failed(second).reason())
@@ -121,9 +121,9 @@ class ProcessUpgradeTest {
     }
 
     @Test
-    void anOldVersionThatBecomesUnhealthyIsReplacedWithoutASnapshot() throws Exception {
+    void anOldVersionThatBecomesUnhealthyIsReplacedWithoutABackup() throws Exception {
         long old = machine.allow(machine.version(1, LONG_RUNNING + "health: {run: test -e good, every: 1s}"));
-        Assignment second = machine.version(2, LONG_RUNNING + NO_SNAPSHOT);
+        Assignment second = machine.version(2, LONG_RUNNING + NO_BACKUP);
         machine.replaceAgent();
         machine.failed(second);
 
@@ -134,10 +134,10 @@ class ProcessUpgradeTest {
     }
 
     @Test
-    void anOldVersionThatIsDeadIsReplacedWithoutASnapshot() {
+    void anOldVersionThatIsDeadIsReplacedWithoutABackup() {
         machine.failed(machine.version(1, "start: exit 1"));
 
-        assertThat(machine.running(machine.version(2, LONG_RUNNING + NO_SNAPSHOT))
+        assertThat(machine.running(machine.version(2, LONG_RUNNING + NO_BACKUP))
                         .reason())
                 .isEmpty();
     }

@@ -12,7 +12,7 @@ import org.bowline.base.supervisor.ProcessSpec.Stop;
  * The commands and settings of one role.
  *
  * @param files templates for the files written to the node's data directory, by file name
- * @param snapshot runs during an upgrade to this version, before the old process is stopped
+ * @param backup runs during an upgrade to this version, before the old process is stopped
  * @param prepare runs before each start
  * @param start the main process, which runs as long as the node has this role
  * @param health checks whether the main process is working
@@ -25,7 +25,7 @@ import org.bowline.base.supervisor.ProcessSpec.Stop;
  */
 record RoleCommands(
         Map<String, Template> files,
-        Optional<CommandTemplate> snapshot,
+        Optional<CommandTemplate> backup,
         Optional<CommandTemplate> prepare,
         CommandTemplate start,
         Optional<Health> health,
@@ -60,7 +60,7 @@ record RoleCommands(
                 values.own().content().orElseThrow(),
                 values.context().data(),
                 filled(files, values),
-                snapshot.map(command -> command.fill(values::value)),
+                backup.map(command -> command.fill(values::value)),
                 prepare.map(command -> command.fill(values::value)),
                 start.fill(values::value),
                 health.map(each -> each.fill(values)),

@@ -49,7 +49,7 @@ final class RoleYaml {
         Set<String> withPeer = TemplateVariables.names(true, lists);
         return role.requireNoUnknownKeys(new RoleCommands(
                 templates(role, "files", TarReader.PATH, yaml.variables),
-                yaml.command("snapshot", yaml.variables, HOUR),
+                yaml.command("backup", yaml.variables, HOUR),
                 yaml.command("prepare", yaml.variables, HOUR),
                 yaml.start(),
                 yaml.health(),

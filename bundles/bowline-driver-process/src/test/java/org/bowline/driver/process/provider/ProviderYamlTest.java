@@ -160,7 +160,7 @@ class ProviderYamlTest {
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
                     every-node: {strat: x} ~ line 3: every-node: start is missing
-                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; valid keys are env, files, snapshot
+                    every-node:\\n  start: x\\n  strat: x ~ line 5: every-node: unknown key strat; valid keys are env, files, backup
                     every-node: {start: } ~ line 3: start has no value
                     every-node:\\n  start: x\\n  start: y ~ line 5: start is defined twice
                     every-node:\\n  start: [x, "${nod.name}"] ~ line 4: unknown variable nod.name; available variables: cluster.id

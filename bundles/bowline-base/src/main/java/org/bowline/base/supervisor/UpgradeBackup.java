@@ -8,31 +8,31 @@ import org.bowline.base.supervisor.ProcessStatus.Failure;
 import org.bowline.base.thread.Backoff;
 
 /**
- * Runs the snapshot command, which backs up the data before an upgrade stops the old process. The command is retried
+ * Runs the backup command, which backs up the data before an upgrade stops the old process. The command is retried
  * until it succeeds.
  */
-final class UpgradeSnapshot implements Closeable {
-    private static final String NAME = "snapshot";
+final class UpgradeBackup implements Closeable {
+    private static final String NAME = "backup";
 
     private final ProcessRecords records;
     private final Backoff retries;
     private Optional<OneShotCommand> command = Optional.empty();
     private Optional<Failure> failure = Optional.empty();
 
-    UpgradeSnapshot(ProcessRecords records, SupervisionPolicy limits) {
+    UpgradeBackup(ProcessRecords records, SupervisionPolicy limits) {
         this.records = records;
         this.retries = new Backoff(System::nanoTime, limits.pause(), limits.maxPause());
     }
 
-    /** Performs the next step. Returns true once the snapshot has been taken, or if the spec needs none. */
+    /** Performs the next step. Returns true once the backup has been taken, or if the spec needs none. */
     boolean step(ProcessSpec spec) throws IOException {
-        if (spec.snapshot().isEmpty()) {
+        if (spec.backup().isEmpty()) {
             return true;
         }
         if (command.isEmpty()) {
             if (retries.isDue()) {
                 command = Optional.of(
-                        new OneShotCommand(spec.snapshot().get(), spec.folder(), records, NAME, spec.secret()));
+                        new OneShotCommand(spec.backup().get(), spec.folder(), records, NAME, spec.secret()));
             }
             return false;
         }
@@ -43,7 +43,7 @@ final class UpgradeSnapshot implements Closeable {
         command = Optional.empty();
         if (!outcome.get().success()) {
             retries.recordFailure();
-            String reason = "The old version is still running because the snapshot command of %s %s"
+            String reason = "The old version is still running because the backup command of %s %s"
                     .formatted(spec.title(), outcome.get().message());
             failure = Optional.of(new Failure(reason, records.output(NAME)));
         }
