@@ -45,7 +45,7 @@ function summary(running: Operation[]): string {
   if (running.length > 1) return `${running.length} operations`;
   const [{ title, steps }] = running;
   const count = (status: string) => steps.filter((step) => step.status === status).length;
-  if (count('pending') > 0) return `${title}: ${count('completed')} of ${steps.length}`;
+  if (count('pending') + count('in-progress') > 1) return `${title}: ${count('completed')} of ${steps.length}`;
   const current = steps.filter((step) => step.status !== 'completed').pop();
   return current ? `${title}: ${current.title}` : title;
 }

@@ -50,13 +50,13 @@ const HELP = {
   cluster: {
     doc: 'workloads',
     about:
-      'A cluster runs a workload on linked hosts. Every control-plane node acts as a leader of the ' +
-      'site; workers only run the workload. A node is a host that is in the cluster.',
+      'A cluster runs Kubernetes on linked hosts. Every control-plane node acts as a leader of the ' +
+      'site; workers only run applications. A node is a host that is in the cluster.',
     commands: {
       'cluster:create NAME --dry-run': 'Preview a cluster and check its requirements',
-      'cluster:create NAME --provider roles-only': 'Create a cluster',
+      'cluster:create NAME': 'Create a cluster',
       'cluster:status': 'Show the cluster and its nodes',
-      'cluster:upgrade CONTENT': 'Upgrade the cluster',
+      'cluster:upgrade BUNDLE': 'Upgrade the cluster',
       'cluster:logs HOST --follow': 'Follow a node’s logs',
     },
   },

@@ -125,10 +125,11 @@ function Review({ planned }: { planned: Planned }) {
   );
 }
 
-/** Preselects the requested file, or else Kubernetes if it is usable, or else the only usable provider. */
+/** Preselects the requested file, or else the newest Kubernetes. Anything else is an advanced choice. */
 function suggestedProvider(state: State, clusters: Clusters, content: string | null): Provider | null {
   const fit = clusters.providers.filter((one) => !one.unfit && !missingRoleToRun(state, one));
-  const suggested = fit.find(isKubernetes) ?? (fit.length === 1 ? fit[0] : null);
+  const newestFirst = (a: Provider, b: Provider) => b.title.localeCompare(a.title, 'en', { numeric: true });
+  const suggested = fit.filter(isKubernetes).sort(newestFirst)[0] ?? null;
   return fit.find((one) => content !== null && one.content === content) ?? unlessAmbiguous(suggested, clusters.providers);
 }
 

@@ -1,8 +1,10 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { AreaSummary } from 'rest';
+import type { ContentItem, ContentPage } from '../../api';
 import { isKubernetes, type Clusters } from '../../cluster';
 import { many, sentence } from '../../format';
+import { useGet } from '../../hooks';
 import { Button } from '../../parts/Button';
 import { Card } from '../../parts/Card';
 import { Icon } from '../../parts/Icon';
@@ -15,6 +17,7 @@ import { Standalone } from '../hosts/Standalone';
 import { TokenCard } from '../hosts/TokenCard';
 
 const HIDDEN = 'bowline.checklist-hidden';
+const CHARTS = '/content?search=bowline.local/charts/';
 const MAX_PACKAGES = 3;
 
 interface Step {
@@ -35,6 +38,8 @@ export function Checklist({ areas, onLink }: Props) {
   const state = useStore();
   const [hidden, setHidden] = useState(localStorage.getItem(HIDDEN) !== null);
   const [showToken, setShowToken] = useState(state.hosts.length === 1);
+  const [charts, , reloadCharts] = useGet<ContentPage>(CHARTS);
+  useEffect(() => void reloadCharts(), [state.content.total]);
   const clusters = state.cluster;
   const runsOther = clusters?.cluster && !isKubernetes(clusters.cluster);
   if (hidden || !clusters || runsOther || groupRole(state) === 'follower') return null;
@@ -47,7 +52,7 @@ export function Checklist({ areas, onLink }: Props) {
     linkHosts(state, () => setShowToken(!showToken), showToken),
     addKubernetes(clusters),
     createCluster(clusters),
-    installApplication(state, stateOf('applications')),
+    installApplication(state, charts?.items ?? [], stateOf('applications')),
     setUpBackups(clusters, stateOf('backups')),
   ];
   const done = steps.filter((step) => step.state === 'done').length;
@@ -152,13 +157,15 @@ function createCluster(clusters: Clusters): Step {
 
 const isReady = (clusters: Clusters | null) => clusters?.cluster?.state === 'running';
 
-function installApplication(state: State, applications: AreaSummary['state']): Step {
+function installApplication(state: State, uploads: ContentItem[], applications: AreaSummary['state']): Step {
   const title = 'Install an application';
   if (applications === 'busy') return { title, state: 'busy', text: 'The application is starting.' };
   if (applications !== 'none' && applications !== 'unknown') {
     return { title, state: 'done', text: <Link href="/applications">Open the Applications page</Link> };
   }
-  const packages = state.content.items
+  const packages = uploads
+    .slice()
+    .sort((a, b) => Date.parse(a.addedAt) - Date.parse(b.addedAt))
     .flatMap((item) => offersFor(state, item))
     .filter((offer) => offer.page.startsWith('/applications'))
     .slice(-MAX_PACKAGES);

@@ -63,11 +63,12 @@ class ClusterUiIT {
 
     @Test
     @Order(1)
-    void aClusterIsCreatedWithItsDefaults() {
+    void aClusterWithoutKubernetesIsAnAdvancedChoice() {
         a.see("No cluster yet");
         a.look("cluster-none");
         a.press("Create cluster");
-        a.see("What the cluster runs", "Roles only");
+        a.see("What the cluster runs", "upload a Kubernetes bundle first");
+        a.tick("Roles only");
         a.unfold("Show the plan");
         a.see("becomes a control-plane node", "becomes a worker");
         a.look("cluster-plan");

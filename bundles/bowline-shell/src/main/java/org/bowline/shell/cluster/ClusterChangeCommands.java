@@ -133,8 +133,8 @@ public final class ClusterChangeCommands {
 
         @Option(
                 name = "--provider",
-                description = "What the cluster runs: the name or digest of a provider, or roles-only."
-                        + " Defaults to the uploaded provider if there is only one.",
+                description = "The name or digest of a Kubernetes bundle or another provider, or roles-only."
+                        + " Not needed if only one has been uploaded.",
                 valueToShowInHelp = "")
         @Completion(Completers.Provider.class)
         String provider = "";
@@ -284,7 +284,7 @@ public final class ClusterChangeCommands {
             description = "Upgrades the cluster one node at a time. Exits with code 9 if a node fails.")
     @Examples("cluster:upgrade kubernetes-1.34.4-amd64.tar")
     public static final class UpgradeClusterCommand extends ClusterChangeCommand {
-        @Argument(name = "content", description = "The name or digest of a provider.", multiValued = true)
+        @Argument(name = "bundle", description = "The name or digest of a Kubernetes bundle or another provider.", multiValued = true)
         @Completion(Completers.Provider.class)
         List<String> words;
 
@@ -293,7 +293,7 @@ public final class ClusterChangeCommands {
 
         @Override
         protected int run(CommandOutput out) throws Exception {
-            CatalogItem item = ContentLookup.findUnambiguous(service(Catalog.class), required(words, "content"));
+            CatalogItem item = ContentLookup.findUnambiguous(service(Catalog.class), required(words, "bundle"));
             return submit(
                     out,
                     new ClusterChange.Upgrade(item.digest(), workersFirst),
