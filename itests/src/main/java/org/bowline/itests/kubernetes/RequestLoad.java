@@ -36,7 +36,12 @@ public final class RequestLoad implements AutoCloseable {
     private final Duration timeout;
 
     /** A failed request, with the time at which it started. */
-    public record Failure(Instant start, String reason) {}
+    public record Failure(Instant start, String reason) {
+        /** Returns whether the first packet, or the answer to it, was lost. */
+        public boolean isConnectTimeout() {
+            return reason.endsWith("Connect timed out");
+        }
+    }
 
     /** Starts sending requests that may take one second. */
     public RequestLoad(String address, int port) {

@@ -185,9 +185,7 @@ final class ProcessReconciler {
         }
         old.probe().poll(old.health(), next.folder(), next.secret());
         if (backup.failure().isPresent() && !old.probe().isHealthy()) {
-            LOG.warn(
-                    "Starting {} without a backup: the backup failed and the old version is unhealthy",
-                    next.title());
+            LOG.warn("Starting {} without a backup: the backup failed and the old version is unhealthy", next.title());
             end(old);
         }
     }

@@ -26,6 +26,8 @@ class ProgressTest {
 
     @Test
     void aRepeatedStepMovesToTheEnd() {
-        assertThat(PROGRESS.endedWith(step(3))).containsExactlyInAnyOrderElementsOf(TEN).endsWith(step(3));
+        assertThat(PROGRESS.endedWith(step(3)))
+                .containsExactlyInAnyOrderElementsOf(TEN)
+                .endsWith(step(3));
     }
 }
