@@ -1,6 +1,5 @@
 package org.bowline.cli;
 
-import java.util.List;
 import java.io.EOFException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -10,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
 

@@ -1,11 +1,11 @@
 package org.bowline.cli;
 
-import java.time.Duration;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bowline.base.shell.ShellFrame;

@@ -1,20 +1,11 @@
 package org.bowline.cli;
 
-import static org.bowline.cli.ExitCode.NOT_ALLOWED;
-import static org.bowline.cli.ExitCode.NO_AGENT;
 import static org.bowline.cli.ExitCode.USAGE;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.SocketException;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.bowline.cli.release.Offline;
 

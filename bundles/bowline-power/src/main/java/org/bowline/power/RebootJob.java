@@ -1,9 +1,9 @@
 package org.bowline.power;
 
-import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.identity.HostId;
 
 /**
@@ -57,7 +57,8 @@ public record RebootJob(
     /** Returns the current host once it is being drained, unless its reboot has failed or was cancelled. */
     Set<HostId> restartingHosts() {
         return switch (stage) {
-            case DRAIN, REBOOT, AWAIT_HOST, UNCORDON, AWAIT_WORKLOADS -> Set.of(current().host());
+            case DRAIN, REBOOT, AWAIT_HOST, UNCORDON, AWAIT_WORKLOADS ->
+                Set.of(current().host());
             case CHECK, RESUME, UNDO -> Set.of();
         };
     }

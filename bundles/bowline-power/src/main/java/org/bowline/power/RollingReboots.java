@@ -1,7 +1,5 @@
 package org.bowline.power;
 
-import org.bowline.spi.monitoring.PlannedRestarts;
-import java.util.Set;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +9,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
@@ -35,6 +34,7 @@ import org.bowline.base.operation.ReadyVoters;
 import org.bowline.base.operation.Run;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.power.RebootJob.Target;
+import org.bowline.spi.monitoring.PlannedRestarts;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;

@@ -209,7 +209,8 @@ public record PackageFile(Path path) {
 
     /** Returns the path of one part. Its number has leading zeros, so that a shell sorts the parts correctly. */
     static Path part(String whole, int number, int count) {
-        String zeros = "0".repeat(String.valueOf(count).length() - String.valueOf(number).length());
+        String zeros = "0"
+                .repeat(String.valueOf(count).length() - String.valueOf(number).length());
         return Path.of(whole + ".part" + zeros + number + "of" + count);
     }
 

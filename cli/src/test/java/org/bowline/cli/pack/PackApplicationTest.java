@@ -1,6 +1,5 @@
 package org.bowline.cli.pack;
 
-import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.Inventory;
 import org.bowline.base.application.PackageHeader;

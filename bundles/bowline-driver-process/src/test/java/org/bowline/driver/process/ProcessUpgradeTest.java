@@ -137,8 +137,7 @@ class ProcessUpgradeTest {
     void anOldVersionThatIsDeadIsReplacedWithoutABackup() {
         machine.failed(machine.version(1, "start: exit 1"));
 
-        assertThat(machine.running(machine.version(2, LONG_RUNNING + NO_BACKUP))
-                        .reason())
+        assertThat(machine.running(machine.version(2, LONG_RUNNING + NO_BACKUP)).reason())
                 .isEmpty();
     }
 }

@@ -1,13 +1,13 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.bowline.api.cluster.ClusterParameter;
 import org.junit.jupiter.api.Test;

@@ -1,17 +1,17 @@
 package org.bowline.monitoring.status;
 
-import org.bowline.api.identity.HostId;
-import java.util.Set;
 import static org.bowline.spi.monitoring.AreaSummary.count;
 import static org.bowline.spi.monitoring.AreaSummary.names;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;
@@ -52,8 +52,13 @@ final class GroupSummaries {
         Predicate<HostRow> shouldRun = isRestarting.negate();
         return List.of(
                 new HostRule(shouldRun.and(health("unreachable")), State.DOWN, "%d unreachable", "No contact with "),
-                new HostRule(shouldRun.and(health("healthy").negate()), State.WARNING, "%d unhealthy", "A health check fails on "),
-                new HostRule(shouldRun.and(content("not-synced")), State.WARNING, "%d not synced", "Content is missing on "),
+                new HostRule(
+                        shouldRun.and(health("healthy").negate()),
+                        State.WARNING,
+                        "%d unhealthy",
+                        "A health check fails on "),
+                new HostRule(
+                        shouldRun.and(content("not-synced")), State.WARNING, "%d not synced", "Content is missing on "),
                 new HostRule(host -> host.clock().isPresent(), State.WARNING, "Clocks differ", "The clock is off on "),
                 new HostRule(
                         host -> !host.version().equals(version),

@@ -23,8 +23,7 @@ import org.bowline.spi.monitoring.SiteStatus.Incident;
  * @param planned the nodes, and what the running operations do to them
  * @param findings the results of the site checks, outages first
  */
-record Incidents(
-        List<HostRow> hosts, PlannedChanges planned, Optional<RolloutView> rollout, List<Finding> findings) {
+record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutView> rollout, List<Finding> findings) {
     private static final String KUBERNETES = "kubernetes"; // the subject of the driver's finding
     private static final String LOST_HOSTS = "lost-hosts";
     private static final String DETAILS = "Details";
@@ -98,7 +97,8 @@ record Incidents(
         Finding first = unknown.get(0);
         Finding cause = new Finding(
                 KUBERNETES,
-                new Reason("The state of Kubernetes cannot be read", first.reason().fix()),
+                new Reason(
+                        "The state of Kubernetes cannot be read", first.reason().fix()),
                 "/cluster",
                 unknown.stream().anyMatch(Finding::outage));
         return Optional.of(unknown.size() == 1 ? incident(first, List.of()) : incident(cause, unknown));
@@ -178,8 +178,9 @@ record Incidents(
     }
 
     private Optional<Incident> failedNodes() {
-        List<ClusterView.Node> failed =
-                planned.nodes().stream().filter(node -> node.state() == NodeState.FAILED).toList();
+        List<ClusterView.Node> failed = planned.nodes().stream()
+                .filter(node -> node.state() == NodeState.FAILED)
+                .toList();
         String names = names(failed.stream().map(ClusterView.Node::name).toList());
         String title = failed.size() == 1 ? "The node " + names + " has failed" : "The nodes " + names + " have failed";
         return failed.stream()

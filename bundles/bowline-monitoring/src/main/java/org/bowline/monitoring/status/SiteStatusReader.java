@@ -1,14 +1,13 @@
 package org.bowline.monitoring.status;
 
-import org.bowline.spi.monitoring.PlannedRestarts;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Set;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
@@ -26,6 +25,7 @@ import org.bowline.base.rpc.Rpc;
 import org.bowline.monitoring.health.SiteProblems;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;
+import org.bowline.spi.monitoring.PlannedRestarts;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.bowline.spi.monitoring.SiteStatus;
@@ -73,7 +73,8 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
         /** Returns what fits into a response. Outages and findings that offer a repair are kept first. */
         Summaries shortened() {
             Set<Finding> kept = problems.stream()
-                    .sorted(Comparator.comparing(finding -> !finding.outage() && finding.action().isEmpty()))
+                    .sorted(Comparator.comparing(
+                            finding -> !finding.outage() && finding.action().isEmpty()))
                     .limit(MAX_SHARED_PROBLEMS)
                     .collect(Collectors.toSet());
             return new Summaries(areas, problems.stream().filter(kept::contains).toList());

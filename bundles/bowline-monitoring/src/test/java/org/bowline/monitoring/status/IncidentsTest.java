@@ -1,7 +1,5 @@
 package org.bowline.monitoring.status;
 
-import org.bowline.api.identity.HostId;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -12,11 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.RolloutView;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
@@ -151,7 +151,8 @@ class IncidentsTest {
         Finding etcdAlarm = new Finding("kubernetes", new Reason("etcd is full", ""), "/cluster", false, true);
 
         assertThat(incidents(HEALTHY, nodes(joining), notStarted, SHOP_UNKNOWN)).isEmpty();
-        assertThat(incidents(HEALTHY, nodes(joining, failedNode("alpha")), notStarted)).hasSize(1);
+        assertThat(incidents(HEALTHY, nodes(joining, failedNode("alpha")), notStarted))
+                .hasSize(1);
         assertThat(incidents(HEALTHY, nodes(joining), etcdAlarm)).hasSize(1);
         assertThat(incidents(HEALTHY, nodes(), notStarted)).hasSize(1);
     }
@@ -168,7 +169,8 @@ class IncidentsTest {
 
     @Test
     void unknownStatesAreOneIncidentEvenIfTheDriverReportsNothing() {
-        Finding[] many = IntStream.range(0, 150).mapToObj(number -> SHOP_UNKNOWN).toArray(Finding[]::new);
+        Finding[] many =
+                IntStream.range(0, 150).mapToObj(number -> SHOP_UNKNOWN).toArray(Finding[]::new);
 
         assertThat(incidents(HEALTHY, many)).singleElement().matches(Incident::outage);
     }

@@ -1,6 +1,5 @@
 package org.bowline.monitoring.status;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.ClusterChange;
@@ -172,9 +172,13 @@ class SiteStatusReaderTest {
         HostRow unhealthy = TestRows.withHealth(HOST, "unhealthy", "The disk is full");
         HostRow unreachable = TestRows.withHealth(HOST, "unreachable", "");
 
-        assertThat(GroupSummaries.hosts(List.of(HOST, syncing), false, Set.of()).state()).isEqualTo(State.BUSY);
-        assertThat(GroupSummaries.hosts(List.of(syncing, older), false, Set.of()).label()).isEqualTo("Versions differ");
-        assertThat(GroupSummaries.hosts(List.of(older, unhealthy), false, Set.of()).label())
+        assertThat(GroupSummaries.hosts(List.of(HOST, syncing), false, Set.of()).state())
+                .isEqualTo(State.BUSY);
+        assertThat(GroupSummaries.hosts(List.of(syncing, older), false, Set.of())
+                        .label())
+                .isEqualTo("Versions differ");
+        assertThat(GroupSummaries.hosts(List.of(older, unhealthy), false, Set.of())
+                        .label())
                 .isEqualTo("1 unhealthy");
         assertThat(GroupSummaries.hosts(List.of(unhealthy, unreachable), false, Set.of()))
                 .isEqualTo(new AreaSummary(Area.HOSTS, State.DOWN, "2 hosts", "1 unreachable", "No contact with beta"));
@@ -245,7 +249,10 @@ class SiteStatusReaderTest {
     void aHostThatIsRestartedOnPurposeIsBusyRatherThanDown() {
         List<HostRow> hosts = List.of(TestRows.withHealth(HOST, "unreachable", ""));
 
-        assertThat(GroupSummaries.hosts(hosts, false, Set.of(HOST.id())).state()).isEqualTo(State.BUSY);
-        assertThat(GroupSummaries.hosts(hosts, false, Set.of(FakeClusters.ALPHA)).state()).isEqualTo(State.DOWN);
+        assertThat(GroupSummaries.hosts(hosts, false, Set.of(HOST.id())).state())
+                .isEqualTo(State.BUSY);
+        assertThat(GroupSummaries.hosts(hosts, false, Set.of(FakeClusters.ALPHA))
+                        .state())
+                .isEqualTo(State.DOWN);
     }
 }

@@ -284,7 +284,10 @@ public final class ClusterChangeCommands {
             description = "Upgrades the cluster one node at a time. Exits with code 9 if a node fails.")
     @Examples("cluster:upgrade kubernetes-1.34.4-amd64.tar")
     public static final class UpgradeClusterCommand extends ClusterChangeCommand {
-        @Argument(name = "bundle", description = "The name or digest of a Kubernetes bundle or another provider.", multiValued = true)
+        @Argument(
+                name = "bundle",
+                description = "The name or digest of a Kubernetes bundle or another provider.",
+                multiValued = true)
         @Completion(Completers.Provider.class)
         List<String> words;
 

@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code setting:get}: lists all settings with their values, or shows one setting in detail. */
 @Service
 @RequiresRole(Role.VIEWER)
-@Command(
-        scope = "setting",
-        name = "get",
-        description = "Lists site and host settings, or shows one setting in detail.")
+@Command(scope = "setting", name = "get", description = "Lists site and host settings, or shows one setting in detail.")
 @Examples({"setting:get", "setting:get bowline.ntp", "setting:get --history"})
 public final class ConfigGetCommand extends ListingCommand {
     private static final Table<Setting> TABLE = new Table<Setting>()

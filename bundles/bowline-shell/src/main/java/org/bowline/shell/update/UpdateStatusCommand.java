@@ -98,7 +98,8 @@ public final class UpdateStatusCommand extends ListingCommand {
                 .view()
                 .rollout()
                 .orElseThrow(() -> new RefusedException(Refusal.NO_ROLLOUT, "There have been no rollouts yet."));
-        return new RolloutFollower(out, services()).follow(rollout.id(), Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+        return new RolloutFollower(out, services())
+                .follow(rollout.id(), Duration.ofNanos(Math.max(0, end - System.nanoTime())));
     }
 
     private static void printSummary(CommandOutput out, UpdatesView view) {

@@ -70,9 +70,7 @@ public final class UserCommands {
                 values = {"viewer", "operator", "deployer", "admin"})
         String role = "viewer";
 
-        @Option(
-                name = "--site",
-                description = "Lets the user sign in on all hosts of the site. Run this on a leader.")
+        @Option(name = "--site", description = "Lets the user sign in on all hosts of the site. Run this on a leader.")
         boolean ofGroup;
 
         @Override

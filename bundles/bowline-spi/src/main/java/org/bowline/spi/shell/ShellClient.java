@@ -1,8 +1,8 @@
 package org.bowline.spi.shell;
 
-import java.util.List;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.RefusedException;

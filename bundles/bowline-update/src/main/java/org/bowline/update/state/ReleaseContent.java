@@ -28,9 +28,7 @@ public final class ReleaseContent implements ContentUser {
     public Needs needs() {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Map<Digest, String> users = new HashMap<>();
-        now.desiredReleases()
-                .releases()
-                .forEach(release -> users.put(release, "the hosts of this site, which run it"));
+        now.desiredReleases().releases().forEach(release -> users.put(release, "the hosts of this site, which run it"));
         now.run()
                 .filter(rollout -> !rollout.finished())
                 .ifPresent(rollout -> Stream.concat(
