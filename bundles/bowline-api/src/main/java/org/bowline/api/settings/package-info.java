@@ -3,7 +3,7 @@
  * these records serialised as JSON.
  */
 @NullMarked
-@Version("3.0.0")
+@Version("3.0.1")
 package org.bowline.api.settings;
 
 import org.jspecify.annotations.NullMarked;

@@ -20,6 +20,7 @@ final class TestClient implements AutoCloseable {
     private volatile OptionalInt code = OptionalInt.empty();
     private volatile boolean ended;
     volatile int reads;
+    volatile String resumesWith = "";
 
     private TestClient(Path path, String hello, String input) throws IOException {
         socket = SocketChannel.open(UnixDomainSocketAddress.of(path));
@@ -110,6 +111,7 @@ final class TestClient implements AutoCloseable {
             case ShellFrame.EXIT ->
                 code = OptionalInt.of(ByteBuffer.wrap(frame.bytes()).getInt());
             case ShellFrame.READ -> send(ShellFrame.DATA, reads++ == 0 ? input : new byte[0]);
+            case ShellFrame.RESUME -> resumesWith = text.replace('\0', ' ');
             default -> throw new IOException("unexpected " + frame.type());
         }
     }

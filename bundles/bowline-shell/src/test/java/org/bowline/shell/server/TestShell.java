@@ -89,6 +89,14 @@ public final class TestShell implements AutoCloseable {
         }
     }
 
+    /** Runs one command, and returns the command that its client would run after a restart of the agent, if any. */
+    public String resumption(String... words) throws IOException {
+        try (TestClient client = TestClient.command(socket(), "", '"' + String.join("\", \"", words) + '"')) {
+            client.awaitExit();
+            return client.resumesWith;
+        }
+    }
+
     /** Runs a command the way the REST API does for {@code bowline --host}, using a token with the given role. */
     public Ran runRemotely(Role role, String... words) throws IOException, InterruptedException {
         Pipe request = Pipe.open();

@@ -202,6 +202,25 @@ class UpdateCommandsTest {
     }
 
     @Test
+    void onlyASingleCommandIsResumedAfterARestart() throws Exception {
+        updates.setRollout("r1", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+
+        assertThat(shell.resumption("update:status", "--wait", "5", "-o", "json"))
+                .isEqualTo("update:status --wait 5 -o json");
+        assertThat(shell.resumption("update:status --wait 5; echo next")).isEmpty();
+    }
+
+    @Test
+    void waitingForOneRolloutPrintsNoTableAndNoticesItsSuccessor() throws Exception {
+        updates.setRollout("r2", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
+
+        assertThat(shell.run("", "update:status", "--rollout", "r2", "--wait", "5"))
+                .matches(result -> result.code() == 0 && result.out().isEmpty());
+        assertThat(shell.run("", "update:status", "--rollout", "r1", "--wait", "5").code())
+                .isEqualTo(9);
+    }
+
+    @Test
     void rollbackShowsItsPlanAndRunsAsTheCaller() throws Exception {
         assertThat(shell.run("", "update:rollback", "-y", "--no-wait").code()).isEqualTo(5);
         updates.setRollout("r0", RolloutView.State.DONE, HostRollout.State.DONE, Optional.empty());
