@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -65,6 +66,20 @@ class ModuleRoutesTest {
         }
     }
 
+    @RoutePaths("/export")
+    static final class Export implements Routes {
+        @Override
+        public List<Route> routes() {
+            Route.Handler refuseHalfway = exchange -> exchange.stream("text/plain", out -> {
+                out.write('a');
+                out.flush();
+                throw new RefusedException(Notes.LOCKED, "The second note is locked");
+            });
+            return List.of(
+                    Route.of("GET", "/export", Role.VIEWER, refuseHalfway).describedAs("Exports the notes."));
+        }
+    }
+
     @BeforeEach
     void start(@TempDir Path data) throws Exception {
         api = new TestApi(data);
@@ -90,6 +105,13 @@ class ModuleRoutesTest {
         assertThat(TestApi.problem(refused)).isEqualTo("note-locked");
         assertThat(TestApi.json(refused).path("fix").asText()).isEqualTo("Unlock it.");
         assertThat(TestApi.json(refused).path("detail").asText()).isEqualTo("operator-token");
+    }
+
+    @Test
+    void aDownloadThatIsRefusedHalfwayDoesNotAppearComplete() {
+        api.add(new Export());
+
+        assertThatThrownBy(() -> send("viewer", "GET", "/export")).isInstanceOf(IOException.class);
     }
 
     @Test

@@ -96,7 +96,11 @@ public final class ApiServlet extends HttpServlet {
             if (e.refusal() == Refusal.FORBIDDEN && request.getAttribute(Client.ATTRIBUTE) instanceof Client client) {
                 client.forbidden().accept(e);
             }
-            trySend(Problem.of(e), response);
+            if (response.isCommitted()) {
+                fail(request, response, e);
+            } else {
+                trySend(Problem.of(e), response);
+            }
         } catch (IOException | RuntimeException | LinkageError e) { // a hot update can make a class unavailable
             fail(request, response, e);
         }
