@@ -8,23 +8,26 @@ import java.util.function.Predicate;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;
 import org.bowline.spi.monitoring.AreaSummary.State;
+import org.bowline.spi.monitoring.SummaryRule;
 
 /** Summarises how well the volumes that are in use are protected, for the site's status. */
 final class ProtectionSummary {
-    private record Rule(Predicate<VolumeStatus> applies, State state, String word) {}
-
     /** Most important first. A volume that has no copy yet, or none by choice, is neither green nor an alarm. */
-    private static final List<Rule> RULES = List.of(
-            new Rule(is(VolumeStatus.State.UNAVAILABLE), State.DOWN, "unavailable"),
-            new Rule(is(VolumeStatus.State.UNKNOWN), State.UNKNOWN, "unknown"),
-            new Rule(
+    private static final List<SummaryRule<VolumeStatus>> RULES = List.of(
+            rule(is(VolumeStatus.State.UNAVAILABLE), State.DOWN, "unavailable"),
+            rule(is(VolumeStatus.State.UNKNOWN), State.UNKNOWN, "unknown"),
+            rule(
                     is(VolumeStatus.State.UNPROTECTED).and(one -> one.problem().isPresent()),
                     State.WARNING,
                     "unprotected"),
-            new Rule(is(VolumeStatus.State.DEGRADED), State.WARNING, "degraded"),
-            new Rule(is(VolumeStatus.State.UNPROTECTED), State.NONE, "not copied"));
+            rule(is(VolumeStatus.State.DEGRADED), State.WARNING, "degraded"),
+            rule(is(VolumeStatus.State.UNPROTECTED), State.NONE, "not copied"));
 
     private ProtectionSummary() {}
+
+    private static SummaryRule<VolumeStatus> rule(Predicate<VolumeStatus> applies, State state, String word) {
+        return new SummaryRule<>(applies, state, "%d " + word, ProtectionSummary::describe);
+    }
 
     private static Predicate<VolumeStatus> is(VolumeStatus.State state) {
         return volume -> volume.state() == state;
@@ -35,14 +38,9 @@ final class ProtectionSummary {
             return new AreaSummary(Area.DATA_PROTECTION, State.NONE, "No volumes", "Not in use", "");
         }
         String figure = count(inUse.size(), "volume");
-        for (Rule rule : RULES) {
-            List<VolumeStatus> affected = inUse.stream().filter(rule.applies()).toList();
-            if (!affected.isEmpty()) {
-                String label = affected.size() + " " + rule.word();
-                return new AreaSummary(Area.DATA_PROTECTION, rule.state(), figure, label, describe(affected));
-            }
-        }
-        return new AreaSummary(Area.DATA_PROTECTION, State.OK, figure, "Protected", "Other hosts have recent copies");
+        return SummaryRule.firstMatch(RULES, inUse, Area.DATA_PROTECTION, figure)
+                .orElseGet(() -> new AreaSummary(
+                        Area.DATA_PROTECTION, State.OK, figure, "Protected", "Other hosts have recent copies"));
     }
 
     private static String describe(List<VolumeStatus> affected) {

@@ -9,20 +9,23 @@ import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;
 import org.bowline.spi.monitoring.AreaSummary.State;
+import org.bowline.spi.monitoring.SummaryRule;
 
 /** Summarises all applications for the site's status. */
 final class ApplicationSummary {
-    private record Rule(Predicate<ApplicationStatus> applies, State state, String word) {}
-
     /** Most important first. */
-    private static final List<Rule> RULES = List.of(
-            new Rule(one -> one.health() == Health.DOWN, State.DOWN, "down"),
-            new Rule(one -> one.health() == Health.UNKNOWN, State.UNKNOWN, "unknown"),
-            new Rule(one -> one.health() == Health.DEGRADED, State.WARNING, "degraded"),
-            new Rule(one -> one.health() == Health.PENDING || !one.activity().isEmpty(), State.BUSY, "changing"),
-            new Rule(one -> one.health() == Health.STOPPED, State.STOPPED, "stopped"));
+    private static final List<SummaryRule<ApplicationStatus>> RULES = List.of(
+            rule(one -> one.health() == Health.DOWN, State.DOWN, "down"),
+            rule(one -> one.health() == Health.UNKNOWN, State.UNKNOWN, "unknown"),
+            rule(one -> one.health() == Health.DEGRADED, State.WARNING, "degraded"),
+            rule(one -> one.health() == Health.PENDING || !one.activity().isEmpty(), State.BUSY, "changing"),
+            rule(one -> one.health() == Health.STOPPED, State.STOPPED, "stopped"));
 
     private ApplicationSummary() {}
+
+    private static SummaryRule<ApplicationStatus> rule(Predicate<ApplicationStatus> applies, State state, String word) {
+        return new SummaryRule<>(applies, state, "%d " + word, ApplicationSummary::ids);
+    }
 
     static AreaSummary of(List<ApplicationStatus> all) {
         List<ApplicationStatus> installed =
@@ -31,20 +34,11 @@ final class ApplicationSummary {
             return new AreaSummary(Area.APPLICATIONS, State.NONE, "None", "Not installed", "");
         }
         String figure = installed.size() + " installed";
-        for (Rule rule : RULES) {
-            List<String> affected = idsOf(installed, rule.applies());
-            if (!affected.isEmpty()) {
-                String label = affected.size() + " " + rule.word();
-                return new AreaSummary(Area.APPLICATIONS, rule.state(), figure, label, names(affected));
-            }
-        }
-        return new AreaSummary(Area.APPLICATIONS, State.OK, figure, "Healthy", names(idsOf(installed, any -> true)));
+        return SummaryRule.firstMatch(RULES, installed, Area.APPLICATIONS, figure)
+                .orElseGet(() -> new AreaSummary(Area.APPLICATIONS, State.OK, figure, "Healthy", ids(installed)));
     }
 
-    private static List<String> idsOf(List<ApplicationStatus> applications, Predicate<ApplicationStatus> condition) {
-        return applications.stream()
-                .filter(condition)
-                .map(ApplicationStatus::id)
-                .toList();
+    private static String ids(List<ApplicationStatus> applications) {
+        return names(applications.stream().map(ApplicationStatus::id).toList());
     }
 }
