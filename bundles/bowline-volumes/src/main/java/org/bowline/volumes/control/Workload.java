@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 
 /**
@@ -43,9 +44,16 @@ record Workload(HasMetadata object, PodTemplateSpec template, List<String> claim
                 deployment.getSpec().getReplicas());
     }
 
+    /** The template of a stopped DaemonSet is returned as it will be after the start. */
     static Workload of(DaemonSet set) {
-        return new Workload(
-                set, set.getSpec().getTemplate(), List.of(), 0, set.getStatus().getDesiredNumberScheduled());
+        PodTemplateSpec template = set.getSpec()
+                .getTemplate()
+                .edit()
+                .editSpec()
+                .removeFromNodeSelector(BowlineLabels.STOPPED)
+                .endSpec()
+                .build();
+        return new Workload(set, template, List.of(), 0, set.getStatus().getDesiredNumberScheduled());
     }
 
     static Workload of(StatefulSet set) {

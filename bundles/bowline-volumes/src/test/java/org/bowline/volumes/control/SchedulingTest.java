@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,25 @@ class SchedulingTest {
                         .obstacles(node, List.of(pod("database", spec)))
                         .isEmpty())
                 .toList();
+    }
+
+    @Test
+    void aStoppedDaemonSetFitsWhereItWouldRunAfterItsStart() {
+        DaemonSet stopped = YAML.unmarshal("""
+                metadata: {namespace: shop, name: agent}
+                spec:
+                  template:
+                    metadata: {}
+                    spec:
+                      nodeSelector: {host: a, bowline.io/stopped: 'true'}
+                      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+                status: {desiredNumberScheduled: 0}
+                """, DaemonSet.class);
+
+        List<Pod> pods = new ClaimUsers(List.of(), List.of(Workload.of(stopped))).expected(List.of("shop/data"));
+
+        assertThat(scheduling.obstacles("a", pods)).isEmpty();
+        assertThat(scheduling.obstacles("b", pods)).singleElement().asString().contains("node selector");
     }
 
     @Test
