@@ -82,13 +82,18 @@ export function inputsOf(form: ValuesForm): Input[] {
       const title = path.length === 1 ? schema.title || path[0] : group;
       // The properties of an optional object are required only if the object exists.
       const applies = required || isObject(lookup(values, path) ?? lookup(defaults, path));
-      properties.forEach(([key, property]) =>
+      // A chart can use values that it does not declare. Those that the user has set get an input too.
+      const undeclared = Object.entries(schemaOf(lookup(values, path)).properties ?? {}).filter(
+        ([key]) => !Object.hasOwn(schema.properties ?? {}, key),
+      );
+      [...properties, ...undeclared].forEach(([key, property]) =>
         visit(property, [...path, key], title, applies && !!schema.required?.includes?.(key), seen),
       );
     } else if (path.length > 0) {
       const pointer = path.map((key) => `/${key.replace(/~/g, '~0').replace(/\//g, '~1')}`).join('');
       const [own, fallback] = [lookup(values, path), lookup(defaults, path)];
-      const kind = form.secrets.includes(pointer) ? 'secret' : kindOf(schema, own ?? fallback);
+      const secret = form.secrets.includes(pointer) && canBePassword(schema, own ?? fallback);
+      const kind = secret ? 'secret' : kindOf(schema, own ?? fallback);
       const text = (value: unknown) =>
         value == null
           ? ''
@@ -117,6 +122,10 @@ function schemaOf(value: unknown): Schema {
   if (!isObject(value)) return {};
   return { properties: Object.fromEntries(Object.entries(value).map(([key, one]) => [key, schemaOf(one)])) };
 }
+
+/** A value whose default is null is listed as secret by its name alone, and may turn out to be a list or a switch. */
+const canBePassword = (schema: Schema, value: unknown) =>
+  [value == null ? (schema.type ?? 'string') : typeof value].flat().some((type) => /string|number|integer/.test(type));
 
 function kindOf(schema: Schema, value: unknown): Input['kind'] {
   const types = [schema.type ?? typeof value].flat().filter((type) => type !== 'null');

@@ -16,7 +16,8 @@ import org.bowline.base.json.Json;
 /**
  * The secret values that a chart's {@code values.schema.json} declares, as JSON pointers. Helm does the validation.
  *
- * @param all the values with {@code writeOnly: true}, {@code format: password} or {@code x-generate: true}
+ * @param all the values with {@code writeOnly: true}, {@code format: password} or {@code x-generate: true}, and the
+ *     strings that are named like a credential
  * @param generated the values with {@code x-generate: true}
  */
 public record SchemaSecrets(Set<String> all, Set<String> generated) {
@@ -55,7 +56,8 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
             }
             if (generate
                     || schema.path("writeOnly").asBoolean()
-                    || schema.path("format").asText().equals("password")) {
+                    || schema.path("format").asText().equals("password")
+                    || (isString(schema) && Values.hasSecretName(visit.pointer()))) {
                 all.add(visit.pointer());
             }
             if (visits < MAX_VISITS
@@ -71,6 +73,12 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
             }
         }
         return new SchemaSecrets(all, generated);
+    }
+
+    private static boolean isString(JsonNode schema) {
+        JsonNode type = schema.path("type");
+        return type.asText().equals("string")
+                || type.valueStream().anyMatch(one -> one.asText().equals("string"));
     }
 
     private static List<Visit> children(JsonNode root, Visit visit) {

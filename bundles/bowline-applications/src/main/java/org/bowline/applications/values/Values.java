@@ -111,6 +111,21 @@ public final class Values {
         return SECRET_NAME.matcher(key).matches();
     }
 
+    /** Returns whether one of the keys in a JSON pointer suggests a credential. A selector's own keys do not count. */
+    static boolean hasSecretName(String pointer) {
+        boolean secret = false;
+        boolean inSelector = false;
+        for (String key : pointer.split("/", -1)) {
+            if (SELECTORS.contains(key)) {
+                inSelector = true;
+                secret = false;
+            } else if (isSecretName(key) && !(inSelector && key.equals("key"))) {
+                secret = true;
+            }
+        }
+        return secret;
+    }
+
     /** Returns a copy that also treats the given values as secret. */
     public Values declaring(Collection<String> secrets) {
         return new Values(
@@ -174,13 +189,11 @@ public final class Values {
     }
 
     private boolean isSecret(String pointer, JsonNode value) {
-        List<String> keys = List.of(pointer.substring(1).split("/", -1));
         boolean variable = pointer.endsWith("/value") // an environment variable
                 && isSecretName(tree.at(pointer.replaceFirst("value$", "name")).asText());
         return variable
                 || declared.stream().anyMatch(secret -> (pointer + "/").startsWith(secret + "/"))
-                || (keys.stream().anyMatch(Values::isSecretName)
-                        && keys.stream().noneMatch(SELECTORS::contains))
+                || hasSecretName(pointer)
                 || SECRET_TEXT.matcher(value.asText()).find();
     }
 
@@ -189,10 +202,11 @@ public final class Values {
         return tree.deepCopy();
     }
 
-    /** Returns JSON pointers to the strings that are secret, or would be if they were not empty. */
+    /** Returns JSON pointers to the strings that are secret, or would be if they were not empty or null. */
     public List<String> secretPointers() {
         return leaves(tree).entrySet().stream()
-                .filter(leaf -> leaf.getValue().isTextual() && isSecret(leaf.getKey(), leaf.getValue()))
+                .filter(leaf -> leaf.getValue().isTextual() || leaf.getValue().isNull())
+                .filter(leaf -> isSecret(leaf.getKey(), leaf.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -42,6 +42,26 @@ class ValuesTest {
     }
 
     @Test
+    void aPasswordWithoutADefaultIsKnownToBeSecret() throws IOException {
+        SchemaSecrets schema = SchemaSecrets.of("""
+                {"properties": {"password": {"type": "string"}, "secrets": {"type": "array"}, "user": {"type": "string"}}}
+                """, BUDGET);
+
+        assertThat(values("{password: null, user: null}").secretPointers()).containsExactly("/password");
+        assertThat(schema.all()).containsExactly("/password");
+    }
+
+    @Test
+    void aListNamedItemsHidesOnlyTheKeysThatItSelects() throws IOException {
+        Values values = values("""
+                users: {items: [{name: a, password: b}]}
+                secret: {items: [{key: c, path: d}]}
+                """);
+
+        assertThat(values.secrets()).containsOnlyKeys("/users/items/0/password");
+    }
+
+    @Test
     void mergingKeepsWhatIsNotMentioned() throws IOException {
         Values next = values("{a: {b: 1, c: 2}, password: old}")
                 .with(Values.parse("{a: {c: null, d: 3}, e: null}", BUDGET), false);
