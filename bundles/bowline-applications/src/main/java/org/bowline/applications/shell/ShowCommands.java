@@ -241,7 +241,8 @@ public final class ShowCommands {
             status.problems()
                     .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.detail(), problem.fix())));
             if (!status.activity().isEmpty()) {
-                out.line("%s (operation %s).", status.activity(), status.operation());
+                String operation = status.operation().isEmpty() ? "" : " (operation " + status.operation() + ")";
+                out.line("%s%s.", status.activity(), operation);
                 status.waitingFor().forEach(state -> out.line("- Waiting: %s.", state));
             } else if (!status.lastFailure().isEmpty()) {
                 out.line("The last operation failed: %s.", status.lastFailure());
@@ -323,7 +324,7 @@ public final class ShowCommands {
                         file.equals("-") ? null : file,
                         service(PodLogs.class).download(status, query)::writeTo);
             } else {
-                if (status.pods().isEmpty()) {
+                if (status.pods().isEmpty() && status.health() != Health.UNKNOWN) {
                     out.progress("%s has no pods.", status.id());
                 }
                 // Each page looks the pods up again, so that it includes those that have replaced others.

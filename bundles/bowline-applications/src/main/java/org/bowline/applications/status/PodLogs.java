@@ -24,6 +24,7 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.model.ApplicationEvent;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
+import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.ApplicationStatus.Pod;
 import org.bowline.applications.model.ApplicationStatus.Workload;
 import org.bowline.applications.model.ChartNotes;
@@ -44,6 +45,8 @@ import org.osgi.service.component.annotations.Reference;
 public final class PodLogs {
     private static final int MAX_BYTES = 4 << 20; // for each container
     private static final int TEXT_COPIES = 4; // while a log is received, decoded, redacted and split
+    private static final int FIRST_BYTES = 64 << 10; // its copies need nothing from the shared memory pool
+    private static final int GROWTH = 8;
     private static final int DEEP_LINES = 10_000; // for each container, in a search or a download
     private static final int MAX_CONTAINERS = 40; // in one page; each takes a request, and a place in the cursor
     private static final int MAX_NOTES = 64 << 10; // characters
@@ -61,12 +64,17 @@ public final class PodLogs {
 
     /**
      * Returns the newest lines of the selected containers, each after its pod's and container's name. A log that is
-     * unavailable is noted as such on the first page.
+     * unavailable is noted once for each outage.
      *
      * @param after the cursor of the previous page; empty for the last lines
      * @throws RefusedException {@code NOT_FOUND} if the first page names a pod or container that does not exist
      */
     public LogPage read(ApplicationStatus status, LogQuery query, int lines, String after) throws IOException {
+        MergedLog log = new MergedLog(query, lines, after);
+        if (status.health() == Health.UNKNOWN) {
+            log.addUnavailable(whyUnknown(status));
+            return log.page();
+        }
         List<Source> sources;
         try {
             sources = query.sources(status);
@@ -77,7 +85,6 @@ public final class PodLogs {
             return new LogPage(List.of(), after); // the pods that are being followed may return
         }
         Redactor redactor = redactor(currentRevisions(status.release()));
-        MergedLog log = new MergedLog(query, lines, after);
         int tail = query.search().isEmpty() ? Math.max(1, lines) : DEEP_LINES; // one line gives the position
         for (Source source : sources.subList(0, Math.min(sources.size(), MAX_CONTAINERS))) {
             try (MemoryBudget budget = MemoryBudget.open("The log")) {
@@ -87,24 +94,32 @@ public final class PodLogs {
             }
         }
         if (sources.size() > MAX_CONTAINERS) {
-            log.note(
-                    "bowline",
-                    "Only %d of %d containers are shown. Select a pod.".formatted(MAX_CONTAINERS, sources.size()));
+            log.addOmitted(MAX_CONTAINERS, sources.size());
         }
         return log.page();
     }
 
+    private static String whyUnknown(ApplicationStatus status) {
+        return "The pods are unknown. " + status.problems().get(0).detail();
+    }
+
     /** Writes a log file. It does not close the stream. */
     public interface Download {
+        /** @throws RefusedException {@code memory-busy}; the file is then incomplete */
         void writeTo(OutputStream out) throws IOException;
     }
 
     /**
-     * Returns the last 10 000 lines of each selected container, with headings and timestamps, as UTF-8.
+     * Returns the last 10 000 lines of each selected container, with headings and timestamps, as UTF-8. A log that
+     * Kubernetes cannot provide is noted as such.
      *
-     * @throws RefusedException {@code NOT_FOUND} if the query names a pod or container that does not exist
+     * @throws RefusedException {@code NOT_FOUND} if the query names a pod or container that does not exist, or
+     *     {@code application-log-unavailable} if the application's pods are unknown
      */
     public Download download(ApplicationStatus status, LogQuery query) throws IOException {
+        if (status.health() == Health.UNKNOWN) {
+            throw new RefusedException(ApplicationRefusals.LOG_UNAVAILABLE, whyUnknown(status));
+        }
         List<Source> sources = query.sources(status);
         Redactor redactor = redactor(currentRevisions(status.release()));
         return out -> {
@@ -127,7 +142,11 @@ public final class PodLogs {
             for (String container : pod.containers()) {
                 Source source = new Source(pod, container);
                 all.add(heading(source));
-                all.addAll(new LogPage(lastLines(source, LogQuery.ALL, lines, redactor), "").lines());
+                try {
+                    all.addAll(new LogPage(lastLines(source, LogQuery.ALL, lines, redactor), "").lines());
+                } catch (RefusedException e) { // the other logs are still useful
+                    all.add(e.detail());
+                }
             }
         }
         return all;
@@ -138,43 +157,63 @@ public final class PodLogs {
                 .formatted(source.pod().name(), source.container(), source.pod().status());
     }
 
-    private List<String> lastLines(Source source, LogQuery query, int lines, Redactor redactor) {
+    /** @throws RefusedException if the memory is busy */
+    private List<String> lastLines(Source source, LogQuery query, int lines, Redactor redactor)
+            throws RefusedException {
         try (MemoryBudget budget = MemoryBudget.open("The log")) {
             String text = fetch(source, query.previous(), lines, Optional.empty(), budget);
-            return redactor.apply(text).lines().filter(query::matches).toList();
+            return MergedLog.split(redactor.apply(text)).stream()
+                    .filter(line -> MergedLog.selects(query, line))
+                    .toList();
         } catch (RefusedException e) {
+            if (!e.reason().is(ApplicationRefusals.LOG_UNAVAILABLE)) {
+                throw e;
+            }
             return List.of(redactor.apply(e.detail()));
         }
     }
 
+    /**
+     * The memory is charged before the size of a log is known. So this requests a small part first, which suffices for
+     * most logs and for following one, and repeats the request with larger limits only as needed.
+     */
     private String fetch(Source source, boolean previous, int lines, Optional<Instant> since, MemoryBudget budget)
             throws RefusedException {
         Pod pod = source.pod();
         if (pod.status().equals("Unknown")) { // each request would time out
             throw new RefusedException(ApplicationRefusals.LOG_UNAVAILABLE, pod.hostName() + " is unreachable");
         }
+        String parameters =
+                "timestamps=true&container=%s&previous=%b&tailLines=%d".formatted(source.container(), previous, lines)
+                        + since.map(time -> "&sinceTime=" + time.truncatedTo(ChronoUnit.SECONDS))
+                                .orElse("");
         int maxBytes = lines > LogPage.MAX_LINES ? MAX_BYTES : MAX_BYTES / 4;
-        budget.charge((long) TEXT_COPIES * maxBytes);
-        // The client's own method would first wait for the pod to become ready.
-        String path =
-                "/api/v1/namespaces/%s/pods/%s/log?timestamps=true&container=%s&previous=%b&tailLines=%d&limitBytes=%d"
-                        .formatted(pod.namespace(), pod.name(), source.container(), previous, lines, maxBytes);
-        String start = since.map(time -> "&sinceTime=" + time.truncatedTo(ChronoUnit.SECONDS))
-                .orElse("");
+        int limit = 0;
         String text;
+        do {
+            int larger = limit == 0 ? FIRST_BYTES : Math.min(limit * GROWTH, maxBytes);
+            budget.charge((long) TEXT_COPIES * (larger - limit));
+            limit = larger;
+            text = request(pod, parameters + "&limitBytes=" + limit);
+            if (text.getBytes(StandardCharsets.UTF_8).length < limit) {
+                return text;
+            }
+        } while (limit < maxBytes);
+        // The last line is incomplete, so it may end in a part of a secret, which would not be recognised.
+        return text.substring(0, text.lastIndexOf('\n') + 1) + "Later lines exceed the limit of " + (maxBytes >> 20)
+                + " MiB.";
+    }
+
+    /** The client's own method would first wait for the pod to become ready. */
+    private String request(Pod pod, String parameters) throws RefusedException {
+        String path = "/api/v1/namespaces/%s/pods/%s/log?%s".formatted(pod.namespace(), pod.name(), parameters);
         try {
             KubernetesClient api = kubernetes.api();
-            text = ApiCalls.get(() -> Optional.ofNullable(api.raw(path + start)))
+            return ApiCalls.get(() -> Optional.ofNullable(api.raw(path)))
                     .orElseThrow(() -> new IOException("The pod " + pod.name() + " or its log no longer exists"));
         } catch (IOException e) {
             throw new RefusedException(ApplicationRefusals.LOG_UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
-        if (text.getBytes(StandardCharsets.UTF_8).length < maxBytes) {
-            return text;
-        }
-        // The last line is incomplete, so it may end in a part of a secret, which would not be recognised.
-        return text.substring(0, text.lastIndexOf('\n') + 1) + "Later lines exceed the limit of " + (maxBytes >> 20)
-                + " MiB.";
     }
 
     /** Returns the notes of the installed revision's chart. */

@@ -46,19 +46,29 @@ class MergedLogTest {
         assertThat(second.lines()).containsExactly("[b/web] new");
     }
 
-    @Test
-    void anUnavailableLogIsNotedOnceAndKeepsItsPosition() {
-        MergedLog outage = new MergedLog(
-                LogQuery.ALL, 10, page(LogQuery.ALL, 10, "", log("01 old"), "").cursor());
-        outage.addUnavailable(A, "host is unreachable");
-        MergedLog first = new MergedLog(LogQuery.ALL, 10, "");
-        first.addUnavailable(A, "host is unreachable");
+    private static LogPage outage(String cursor) {
+        MergedLog log = new MergedLog(LogQuery.ALL, 10, cursor);
+        log.addUnavailable(A, "host is unreachable");
+        return log.page();
+    }
 
-        assertThat(first.page().lines()).containsExactly("[a/web] host is unreachable");
-        assertThat(outage.page().lines()).isEmpty();
-        assertThat(page(LogQuery.ALL, 10, outage.page().cursor(), log("01 old", "02 new"), "")
+    @Test
+    void eachOutageOfAFollowedLogIsNotedOnceAndKeepsItsPosition() {
+        LogPage first = outage(page(LogQuery.ALL, 10, "", log("01 old"), "").cursor());
+        LogPage second = outage(first.cursor());
+        LogPage recovered = page(LogQuery.ALL, 10, second.cursor(), log("01 old", "02 new"), "");
+
+        assertThat(first.lines()).containsExactly("[a/web] host is unreachable");
+        assertThat(second.lines()).isEmpty();
+        assertThat(recovered.lines()).containsExactly("[a/web] new");
+        assertThat(outage(recovered.cursor()).lines()).isEqualTo(first.lines());
+    }
+
+    @Test
+    void aCarriageReturnDoesNotEndALine() {
+        assertThat(page(LogQuery.ALL, 10, "", log("01 half\r done"), log("02 next"))
                         .lines())
-                .containsExactly("[a/web] new");
+                .containsExactly("[a/web] half done", "[b/web] next");
     }
 
     @Test
