@@ -82,7 +82,7 @@ function podState({ ready, status }: Application['pods'][number]): [Tone, string
 }
 
 function workloadState({ ready, desired, stopped }: Application['workloads'][number]): [Tone, string] {
-  if (stopped) return ['calm', 'Stopped'];
+  if (stopped && desired === 0) return ['calm', 'Stopped'];
   const tone = desired === 0 ? 'calm' : ready === 0 ? 'bad' : ready < desired ? 'warn' : 'good';
   return [tone, `${ready} of ${desired} ready`];
 }

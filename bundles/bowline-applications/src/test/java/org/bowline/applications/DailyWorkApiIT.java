@@ -7,11 +7,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
@@ -44,7 +45,23 @@ class DailyWorkApiIT extends ModuleFixture {
               selector: {matchLabels: {app: agent}}
               template:
                 metadata: {labels: {app: agent}}
-                spec: {nodeSelector: {zone: a}, containers: [{name: main, image: {{ quote .Values.image }}}]}
+                spec:
+                  containers: [{name: main, image: {{ quote .Values.image }}}]
+                  {{- if ne .Values.text "plain" }}
+                  nodeSelector: {zone: a}
+                  {{- end }}
+            ---
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: cache}
+            spec: # without replicas, as if it had an autoscaler
+              {{- if ne .Values.text "plain" }}
+              persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}
+              {{- end }}
+              selector: {matchLabels: {app: cache}}
+              template:
+                metadata: {labels: {app: cache, mode: {{ .Values.mode }}}}
+                spec: {containers: [{name: main, image: {{ quote .Values.image }}, readinessProbe: {tcpSocket: {port: 80}}}]}
             {{- range $name, $suspend := dict "active" false "suspended" true }}
             ---
             apiVersion: batch/v1
@@ -52,7 +69,9 @@ class DailyWorkApiIT extends ModuleFixture {
             metadata: {name: {{ $name }}}
             spec:
               schedule: '@yearly'
-              suspend: {{ $suspend }}
+              {{- if $suspend }}
+              suspend: true
+              {{- end }}
               jobTemplate:
                 spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: {{ quote $.Values.image }}}]}}}
             {{- end }}
@@ -65,7 +84,7 @@ class DailyWorkApiIT extends ModuleFixture {
     }
 
     @BeforeEach
-    void installWithOnePod() throws IOException {
+    void installWithTwoPods() throws IOException {
         controller = new ApplicationController(kubernetes, operations, steps);
         content.addPackage(
                 "1.0.0",
@@ -84,30 +103,65 @@ class DailyWorkApiIT extends ModuleFixture {
         return applications.switchPods(action, shop, Optional.empty(), USER);
     }
 
-    private void run(Action action) throws IOException {
-        start(proposal(action));
-        eventually(() -> assertThat(lastRun().finished()).as("%s", lastRun()).isTrue());
-        assertThat(lastRun().progress().failure()).isEmpty();
+    private Applications.Proposal configure(String values) {
+        var request = new ConfigureRequest(Optional.of(values), false, Optional.empty(), Optional.empty());
+        return applications.configure(shop, request, USER);
     }
 
-    /** Also checks that the site has no problem while the pod is missing or starting. */
+    private String awaitEnd() {
+        eventually(() -> assertThat(lastRun().finished()).as("%s", lastRun()).isTrue());
+        return lastRun().progress().failure();
+    }
+
+    private void run(Action action) throws IOException {
+        start(proposal(action));
+        assertThat(awaitEnd()).isEmpty();
+    }
+
     private void runUntilReady(Applications.Proposal proposal) throws IOException {
         start(proposal);
-        eventually(() -> assertThat(monitor.find("shop").waitingFor()).anyMatch(state -> state.contains("db-0")));
-        assertThat(monitor.find("shop").problems()).isEmpty();
-        assertThat(new ApplicationReports(monitor, logs).problems()).isEmpty();
-        report("db-0", READY);
-        eventually(() -> assertThat(lastRun().finished()).as("%s", lastRun()).isTrue());
-        assertThat(lastRun().progress().failure()).isEmpty();
+        awaitReady();
+    }
+
+    /** Also checks that the site has no problem while the pods are missing or starting. */
+    private void awaitReady() throws IOException {
+        for (String pod : List.of("db-0", "cache-0")) {
+            eventually(() -> assertThat(monitor.find("shop").waitingFor()).anyMatch(state -> state.contains(pod)));
+            assertThat(monitor.find("shop").problems()).isEmpty();
+            assertThat(new ApplicationReports(monitor, logs).problems()).isEmpty();
+            report(pod, READY);
+        }
+        assertThat(awaitEnd()).isEmpty();
         eventually(() -> assertThat(monitor.find("shop").health()).isEqualTo(Health.HEALTHY));
+    }
+
+    private long generation(String statefulSet) {
+        return read(StatefulSet.class, statefulSet).getMetadata().getGeneration();
+    }
+
+    private String mode(String statefulSet) {
+        return read(StatefulSet.class, statefulSet)
+                .getSpec()
+                .getTemplate()
+                .getMetadata()
+                .getLabels()
+                .get("mode");
+    }
+
+    private Map<String, String> nodeSelector() {
+        return read(DaemonSet.class, "agent").getSpec().getTemplate().getSpec().getNodeSelector();
+    }
+
+    private static String refusalCode(Applications.Proposal proposal) throws IOException {
+        return proposal.plan().refused().map(Reason::code).orElse("none");
     }
 
     private <T extends HasMetadata> T read(Class<T> type, String name) {
         return api.resources(type).inNamespace(shop.namespace()).withName(name).require();
     }
 
-    private String whenScaled() {
-        return read(StatefulSet.class, "db")
+    private String whenScaled(String statefulSet) {
+        return read(StatefulSet.class, statefulSet)
                 .getSpec()
                 .getPersistentVolumeClaimRetentionPolicy()
                 .getWhenScaled();
@@ -115,39 +169,22 @@ class DailyWorkApiIT extends ModuleFixture {
 
     private void assertStarted() {
         assertThat(read(StatefulSet.class, "db").getSpec().getReplicas()).isEqualTo(1);
-        assertThat(read(DaemonSet.class, "agent")
-                        .getSpec()
-                        .getTemplate()
-                        .getSpec()
-                        .getNodeSelector())
-                .containsOnlyKeys("zone");
+        assertThat(nodeSelector()).containsOnlyKeys("zone");
+        assertThat(whenScaled("cache")).isEqualTo("Delete");
         assertThat(read(CronJob.class, "active").getSpec().getSuspend()).isFalse();
         assertThat(read(CronJob.class, "suspended").getSpec().getSuspend()).isTrue();
     }
 
     @Test
     void stoppingTwiceKeepsTheClaimsAndStartingRestoresEveryWorkload() throws IOException {
-        api.apps()
-                .statefulSets()
-                .inNamespace(shop.namespace())
-                .withName("db")
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenScaled\":\"Delete\"}}}");
-
         run(Action.STOP);
         run(Action.STOP);
 
         assertThat(monitor.find("shop").health()).isEqualTo(Health.STOPPED);
         assertThat(monitor.find("shop").pods()).isEmpty();
         assertThat(new ApplicationReports(monitor, logs).problems()).isEmpty();
-        assertThat(whenScaled()).isEqualTo("Retain");
-        assertThat(read(DaemonSet.class, "agent")
-                        .getSpec()
-                        .getTemplate()
-                        .getSpec()
-                        .getNodeSelector())
-                .hasSize(2);
+        assertThat(whenScaled("cache")).isEqualTo("Retain");
+        assertThat(nodeSelector()).hasSize(2);
         assertThat(read(CronJob.class, "active").getSpec().getSuspend()).isTrue();
         assertThat(proposal(Action.RESTART).plan().refused())
                 .get()
@@ -156,7 +193,6 @@ class DailyWorkApiIT extends ModuleFixture {
         runUntilReady(proposal(Action.START));
 
         assertStarted();
-        assertThat(whenScaled()).isEqualTo("Delete");
         String uid = read(Pod.class, "db-0").getMetadata().getUid();
 
         runUntilReady(proposal(Action.RESTART));
@@ -166,18 +202,30 @@ class DailyWorkApiIT extends ModuleFixture {
         assertThat(applications.history(shop))
                 .extracting(HistoryEntry::action)
                 .containsExactly(Action.RESTART, Action.START, Action.STOP, Action.STOP, Action.INSTALL);
+
+        start(configure("text: plain"));
+        assertThat(awaitEnd()).isEmpty();
+
+        assertThat(whenScaled("cache"))
+                .as("Helm can still remove what it has set")
+                .isEqualTo("Retain");
+        assertThat(nodeSelector()).isEmpty();
     }
 
     @Test
-    void configuringKeepsTheInstalledPackageAndStartsAStoppedApplication() throws IOException {
+    void configuringKeepsTheInstalledPackageAndStartsOnlyTheNewRevision() throws IOException {
         content.addPackage("1.0.0");
         run(Action.STOP);
-        var request = new ConfigureRequest(Optional.of("text: changed"), false, Optional.empty(), Optional.empty());
-        Applications.Proposal change = applications.configure(shop, request, USER);
-        assertThat(change.plan().warnings()).anyMatch(warning -> warning.contains("this change starts it"));
+        long db = generation("db");
+        long cache = generation("cache");
 
-        runUntilReady(change);
+        start(configure("{text: changed, mode: next}"));
+        eventually(() -> assertThat(List.of(mode("db"), mode("cache"))).containsOnly("next"));
 
+        assertThat(List.of(generation("db"), generation("cache")))
+                .as("the replicas and the template change in one update")
+                .containsExactly(db + 1, cache + 1);
+        awaitReady();
         assertStarted();
         assertThat(applied())
                 .containsEntry("version", "1.0.0")
@@ -186,5 +234,28 @@ class DailyWorkApiIT extends ModuleFixture {
         assertThat(logs.notes(shop).text()).isEqualTo("Sign in with " + Settings.MASK);
         assertThat(applications.versions(shop).recommended().orElseThrow().value())
                 .isEqualTo(content.lastUpload("2.0.0"));
+    }
+
+    @Test
+    void aFailedChangeOfAStoppedApplicationStopsItAgainWithoutRunningTheEarlierRevision() throws IOException {
+        run(Action.STOP);
+
+        String id = start(configure("mode: broken"));
+        eventually(() -> assertThat(List.of(mode("db"), mode("cache"))).containsOnly("broken"));
+        operations.cancel(id, USER);
+
+        eventually(() ->
+                assertThat(lastRun().finished() || mode("db").equals("normal")).isTrue());
+        assertThat(mode("db")).isEqualTo("broken");
+        assertThat(awaitEnd()).contains("Cancelled", "stopped again");
+        eventually(() -> assertThat(monitor.find("shop").health()).isEqualTo(Health.STOPPED));
+        assertThat(monitor.find("shop").pods()).isEmpty();
+        assertThat(refusalCode(proposal(Action.START))).isEqualTo("application-change-incomplete");
+        assertThat(refusalCode(configure("mode: migrating"))).isEqualTo("application-hook-needs-start");
+
+        runUntilReady(rollback(false));
+
+        assertStarted();
+        assertThat(mode("db")).isEqualTo("normal");
     }
 }

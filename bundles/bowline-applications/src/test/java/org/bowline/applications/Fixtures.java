@@ -73,6 +73,10 @@ public final class Fixtures {
     }
 
     public static Request request(Action action, int base, String snapshot) {
+        return request(action, base, snapshot, false);
+    }
+
+    private static Request request(Action action, int base, String snapshot, boolean stopped) {
         return new Request(
                 "app-" + base,
                 action,
@@ -84,6 +88,7 @@ public final class Fixtures {
                 base,
                 0,
                 true,
+                stopped,
                 List.of(),
                 snapshot,
                 Map.of(),
@@ -99,6 +104,11 @@ public final class Fixtures {
 
     public static Finished rolledBack(int base) {
         return new Finished(request(Action.UPGRADE, base), List.of(base + 2, base + 1), Instant.EPOCH, "It failed");
+    }
+
+    /** Returns a failed upgrade of a stopped application. */
+    public static Finished stoppedAgain(int base) {
+        return new Finished(request(Action.UPGRADE, base, "", true), List.of(base + 1), Instant.EPOCH, "It failed");
     }
 
     public static Volume volume(String name, String claim) {

@@ -100,8 +100,8 @@ final class MemoryVolumes implements Volumes {
     }
 
     @Override
-    public Optional<String> runningInterruption(String namespace) {
-        return site.replacement;
+    public Map<String, String> interruptedClaims(String namespace) {
+        return Map.of();
     }
 
     @Override

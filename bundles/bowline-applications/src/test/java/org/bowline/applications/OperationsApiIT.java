@@ -182,7 +182,7 @@ class OperationsApiIT extends ModuleFixture {
         advanceTo(Phase.RESTORE);
         assertThat(images()).as("the workloads during the restore").isEmpty();
 
-        assertThat(finish(steps)).contains("A chunk is missing", "the data was not changed");
+        assertThat(finish(steps)).contains("A chunk is missing", "The data was not changed");
 
         assertThat(applied()).containsEntry("version", "2.0.0");
         assertThat(images()).hasSize(1);
@@ -197,7 +197,7 @@ class OperationsApiIT extends ModuleFixture {
         operations.cancel(id, USER);
 
         refusal(ApplicationRefusals.BUSY, () -> operations.cancel(id, USER));
-        assertThat(finish(steps)).contains("Cancelled", "with its data");
+        assertThat(finish(steps)).contains("Cancelled", "The data was restored");
         assertThat(applied()).containsEntry("version", "1.0.0");
     }
 
@@ -216,7 +216,7 @@ class OperationsApiIT extends ModuleFixture {
             return steps.perform(run, attempt);
         });
 
-        assertThat(failure).contains("Rolled back to 2.0.0", "the data was not changed");
+        assertThat(failure).contains("Rolled back to 2.0.0", "The data was not changed");
         assertThat(images()).hasSize(1);
     }
 

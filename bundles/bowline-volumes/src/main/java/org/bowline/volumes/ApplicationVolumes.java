@@ -176,11 +176,13 @@ public final class ApplicationVolumes implements Volumes {
     }
 
     @Override
-    public Optional<String> runningInterruption(String namespace) {
-        return jobs.running(namespace)
+    public Map<String, String> interruptedClaims(String namespace) {
+        Map<String, String> titles = new HashMap<>();
+        jobs.running(namespace)
                 .map(Run::state)
-                .filter(job -> !job.items().isEmpty() && job.phase() != Job.Phase.COPYING)
-                .map(Job::title);
+                .filter(job -> job.phase() != Job.Phase.COPYING)
+                .ifPresent(job -> job.claims().forEach(claim -> titles.put(claim, job.title())));
+        return titles;
     }
 
     @Override

@@ -85,6 +85,26 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
         eventually(() -> assertThat(status("probe").path("health").asText()).isEqualTo("healthy"));
     }
 
+    /** Each start of the working revision appends a line to its log file. */
+    @Test
+    @Order(3)
+    void aStoppedApplicationStartsOnlyWithTheNewRevisionAndStopsAgainIfThatFails() throws Exception {
+        String read = "exec -n probe probe-0 -- /bin/busybox cat /data/log";
+        long starts = kubectl(read).lines().count();
+        shell(0, "app:stop probe -y");
+
+        assertThat(shell(REFUSED, "app:configure probe --set mode=crash --timeout 20 --accept unsigned -y"))
+                .contains("stopped again");
+        assertThat(status("probe").path("health").asText()).isEqualTo("stopped");
+        assertThat(shell(REFUSED, "app:start probe -y")).contains("roll back");
+        shell(0, "app:rollback probe --accept unsigned -y");
+
+        assertThat(kubectl(read).lines().count())
+                .as("the working revision has started only once, in the rollback")
+                .isEqualTo(starts + 1);
+        assertThat(shell(0, "app:logs probe --search start")).contains("[probe-0/main] start");
+    }
+
     private void awaitHelm(Agent agent, String command) throws IOException {
         String wait = "until pgrep -f '^[^ ]*/helm %s '; do sleep 0.1; done".formatted(command);
         assertThat(site.on(agent, "timeout 200 sh -c \"" + wait + "\"")).isNotEmpty();
@@ -98,7 +118,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void packagesOfOldVersionsAreRemoved() throws Exception {
         shell(0, "setting:set bowline.applications keepVersions=1 -y --no-wait");
         Path manifest = save(

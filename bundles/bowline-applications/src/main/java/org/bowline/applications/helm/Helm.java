@@ -38,6 +38,9 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = Helm.class)
 public final class Helm {
+    /** The name under which Helm owns the fields that it applies. */
+    public static final String FIELD_MANAGER = "helm";
+
     private static final Duration RENDER_LIMIT = Duration.ofSeconds(30); // large public charts take under 3 s
     private static final int MAX_HISTORY = 45; // 20 previous versions, each followed by a failure and its rollback
 

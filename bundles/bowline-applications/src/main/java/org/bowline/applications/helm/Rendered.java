@@ -219,10 +219,14 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         return resources.stream().filter(Resource::isWorkload).toList();
     }
 
+    /** Returns the CronJobs, except for hooks. */
+    public List<Resource> cronJobs() {
+        return ofKind("CronJob").stream().filter(one -> !one.hook()).toList();
+    }
+
     /** Returns what stopping the application affects: the CronJobs, and then the {@link #workloads}. */
     public List<Resource> stoppable() {
-        Stream<Resource> schedules = ofKind("CronJob").stream().filter(one -> !one.hook());
-        return Stream.concat(schedules, workloads().stream()).toList();
+        return Stream.concat(cronJobs().stream(), workloads().stream()).toList();
     }
 
     /** Returns the Jobs and Pods that Helm runs as hooks of an action. */

@@ -30,7 +30,7 @@ import org.bowline.kubernetes.client.api.ApiCalls;
  */
 public final class ServerObjects {
     private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][-a-z0-9.]*/)?[a-z0-9][-a-z0-9]*");
-    private static final String APPLY = "?fieldManager=helm&force=true"; // as Helm does
+    private static final String APPLY = "?fieldManager=" + Helm.FIELD_MANAGER + "&force=true"; // as Helm does
     private static final int PAGE = 20; // objects
     private static final int MAX_PAGES = 250;
 
@@ -155,7 +155,13 @@ public final class ServerObjects {
 
     /** Changes an object with a JSON merge patch. */
     public Reply patch(String apiVersion, ObjectKey key, String patch, MemoryBudget budget) throws IOException {
-        Optional<String> path = path(apiVersion, key);
+        return patch(apiVersion, key, "bowline", patch, budget);
+    }
+
+    /** @param manager becomes the owner of the changed fields */
+    public Reply patch(String apiVersion, ObjectKey key, String manager, String patch, MemoryBudget budget)
+            throws IOException {
+        Optional<String> path = path(apiVersion, key).map(object -> object + "?fieldManager=" + encode(manager));
         return path.isEmpty()
                 ? Reply.NOT_FOUND
                 : send(request(path.get()).patch("application/merge-patch+json", patch), budget);

@@ -15,6 +15,16 @@ public final class ApplicationRefusals {
             RefusalType.of("application-not-installed", 409, "The application is not installed", "Install it first.");
     public static final RefusalType STOPPED =
             RefusalType.of("application-stopped", 409, "The application is stopped", "Start it instead.");
+    public static final RefusalType CHANGE_INCOMPLETE = RefusalType.of(
+            "application-change-incomplete",
+            409,
+            "The last change failed, and was not rolled back",
+            "Configure, upgrade or roll back the application, which also starts it.");
+    public static final RefusalType HOOK_NEEDS_START = RefusalType.of(
+            "application-hook-needs-start",
+            409,
+            "This change cannot be made while the application is stopped",
+            "Start the application first. If the installed version must not run on the current data, uninstall the application, which keeps its volumes and values, and install the version that you want.");
     public static final RefusalType NO_WORKLOADS = RefusalType.of(
             "application-without-workloads",
             409,

@@ -156,13 +156,13 @@ public record ApplicationStatus(
     /**
      * A Deployment, a StatefulSet, a DaemonSet, or another object that owns long-running pods.
      *
-     * @param stopped whether a user has stopped it, so that it desires no pods
+     * @param stopped whether it waits for the application to be started. It has pods only if someone has scaled it up
      */
     public record Workload(String kind, String namespace, String name, int ready, int desired, boolean stopped) {
         /** Returns whether it has no ready pod, although its chart asks for one. */
         @JsonIgnore
         public boolean isDown() {
-            return stopped || (ready == 0 && desired > 0);
+            return ready == 0 && (stopped || desired > 0);
         }
     }
 

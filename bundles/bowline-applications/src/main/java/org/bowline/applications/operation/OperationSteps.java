@@ -138,6 +138,9 @@ public final class OperationSteps implements StepAction<Task> {
     }
 
     private Outcome<Task> stop(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
+        if (task.request().stopped()) { // deleted workloads would not stay stopped after a failure
+            return workloadSwitch.stop(task, installed(state), Phase.RESTORE, attempt);
+        }
         new Workloads(kubernetes.api()).delete(installed(state).workloads(), ignoringLostPods(task, attempt));
         return Outcome.next(task.at(Phase.RESTORE));
     }
@@ -155,7 +158,6 @@ public final class OperationSteps implements StepAction<Task> {
             attempt.check();
             secret.restore(kubernetes.api(), task.release());
         }
-        workloadSwitch.start(installed(state), attempt); // hooks, such as migrations, need a running application
         deleteHooks(task, data.get().preparation().hooks(), attempt);
         try {
             runHelm(task, data.get(), state.currentRevision(releases), unblocking(task, attempt));
@@ -178,7 +180,7 @@ public final class OperationSteps implements StepAction<Task> {
             helm.rollback(
                     task.release(),
                     request.target(),
-                    !request.restoresData(),
+                    request.runsRollbackHooks(),
                     data.toValues(),
                     request.timeout(),
                     attempt);
@@ -223,7 +225,7 @@ public final class OperationSteps implements StepAction<Task> {
                 return "The application was removed again, and any volumes were kept";
             }
             boolean changed = state.newest() > request.base() || request.restoresData();
-            return changed ? rollBack(task, state, attempt) : "Nothing was changed";
+            return changed ? undoChange(task, state, attempt) : "Nothing was changed";
         } catch (HelmException e) {
             rethrowIfTransient(e);
             unlock(releases.of(task.release()), attempt); // Helm leaves a rollback pending if one of its hooks fails
@@ -231,9 +233,13 @@ public final class OperationSteps implements StepAction<Task> {
         }
     }
 
-    private String rollBack(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
+    private String undoChange(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         boolean restored = request.restoresData() && volumes.cancelRestore(task, attempt);
+        if (request.stopped()) {
+            Rendered applied = releases.read(state.revisions().get(0)).rendered();
+            return workloadSwitch.stopAgain(task, applied, attempt) + request.describeDataAfterFailure(restored);
+        }
         int matchingData = restored ? request.target() : request.fallback();
         Optional<Stored> stored = state.revisions().stream()
                 .filter(one -> one.number() == matchingData)
@@ -256,23 +262,13 @@ public final class OperationSteps implements StepAction<Task> {
         helm.rollback(
                 task.release(),
                 previous.number(),
-                !request.restoresData(),
+                request.runsRollbackHooks(),
                 previous.values(),
                 request.timeout(),
                 unblocking(task, attempt));
-        workloadSwitch.start(previous.rendered(), attempt); // Helm does not resume a CronJob that was stopped
         List<String> pending = awaitRollout(task, previous, attempt);
-        String result = "Rolled back to " + previous.version() + describeData(request, restored);
+        String result = "Rolled back to " + previous.version() + request.describeDataAfterFailure(restored);
         return pending.isEmpty() ? result : result + ". That version is not ready either: " + pending.get(0);
-    }
-
-    private static String describeData(Request request, boolean restored) {
-        if (request.restoresData()) {
-            return restored ? ", with its data" : ", and the data was not changed";
-        }
-        return request.snapshot().isEmpty()
-                ? ""
-                : ". The data was not reverted; its earlier state is in the snapshot " + request.snapshot();
     }
 
     private Outcome<Task> uninstall(Task task, ReleaseState state, StepAttempt attempt) throws IOException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import org.bowline.applications.status.PodRollout;
 import org.bowline.base.json.Json;
+import org.bowline.kubernetes.client.api.BowlineLabels;
 
 /**
  * The JSON merge patches that stop, start and restart a Deployment, StatefulSet, DaemonSet or CronJob. Pure functions.
@@ -37,7 +38,7 @@ final class WorkloadPatches {
             }
             case "DaemonSet" -> {
                 annotations.put(STOPPED, "1");
-                patch.withObject(NODE_SELECTOR).put(STOPPED, "true"); // no node has this label
+                patch.withObject(NODE_SELECTOR).put(BowlineLabels.STOPPED, "true");
             }
             default -> {
                 annotations.put(STOPPED, object.at("/spec/replicas").asText());
@@ -63,7 +64,7 @@ final class WorkloadPatches {
         if (isIdle(object)) {
             switch (object.path("kind").asText()) {
                 case "CronJob" -> patch.withObject("/spec").put("suspend", replicas == 0);
-                case "DaemonSet" -> patch.withObject(NODE_SELECTOR).putNull(STOPPED);
+                case "DaemonSet" -> patch.withObject(NODE_SELECTOR).putNull(BowlineLabels.STOPPED);
                 default -> patch.withObject("/spec").put("replicas", replicas);
             }
         }
@@ -83,7 +84,7 @@ final class WorkloadPatches {
     private static boolean isIdle(JsonNode object) {
         return switch (object.path("kind").asText()) {
             case "CronJob" -> object.at("/spec/suspend").asBoolean();
-            case "DaemonSet" -> object.at(NODE_SELECTOR).has(STOPPED);
+            case "DaemonSet" -> object.at(NODE_SELECTOR).has(BowlineLabels.STOPPED);
             default -> object.at("/spec/replicas").asInt() == 0;
         };
     }

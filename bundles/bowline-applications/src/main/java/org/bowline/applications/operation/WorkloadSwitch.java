@@ -21,18 +21,20 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 
 /** Restarts, stops and starts the workloads of a revision. Calls block on the API server, and can be repeated. */
 record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter) {
+    private static final String NOT_STOPPED = "The application did not stop in time. ";
+    private static final String RESTART_MANAGER = "bowline-restart"; // Helm would remove what it is handed
+
     /** Performs {@link Phase#SWITCH}. */
     Outcome<Task> perform(Task task, Rendered chart, StepAttempt attempt) throws IOException {
         Request request = task.request();
         switch (request.action()) {
             case STOP -> {
-                patch(chart.stoppable(), WorkloadPatches::stop, attempt);
-                return awaitStopped(task, chart, attempt);
+                return stop(task, chart, Phase.RECORD, attempt);
             }
-            case START -> start(chart, attempt);
+            case START -> patchForHelm(chart, WorkloadPatches::start, attempt);
             case RESTART -> {
                 ObjectNode restart = WorkloadPatches.restart(request.startedAt().toString());
-                patch(chart.workloads(), object -> Optional.of(restart), attempt);
+                patch(chart.workloads(), RESTART_MANAGER, object -> Optional.of(restart), attempt);
             }
             default -> throw new IllegalArgumentException(request.action() + " needs Helm");
         }
@@ -42,26 +44,44 @@ record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter
                 : Outcome.failed(troubleshooter.explainRollout(task, pending));
     }
 
-    /** Starts the workloads that were stopped, without waiting for their pods. */
-    void start(Rendered chart, StepAttempt attempt) throws IOException {
-        patch(chart.stoppable(), WorkloadPatches::start, attempt);
+    /** Stops the workloads, and continues with the next phase once their pods are gone. */
+    Outcome<Task> stop(Task task, Rendered chart, Phase next, StepAttempt attempt) throws IOException {
+        List<String> running = stopAndAwait(task, chart, attempt);
+        return running.isEmpty() ? Outcome.next(task.at(next)) : Outcome.failed(NOT_STOPPED + running.get(0));
     }
 
-    private Outcome<Task> awaitStopped(Task task, Rendered chart, StepAttempt attempt) throws IOException {
+    /** Stops what a failed change has started, and returns a sentence that describes the result. */
+    String stopAgain(Task task, Rendered chart, StepAttempt attempt) throws IOException {
+        List<String> running = stopAndAwait(task, chart, attempt);
+        return running.isEmpty()
+                ? "The application was stopped again, and not rolled back"
+                : NOT_STOPPED + running.get(0);
+    }
+
+    /** Returns what still has pods after the timeout. */
+    private List<String> stopAndAwait(Task task, Rendered chart, StepAttempt attempt) throws IOException {
+        patchForHelm(chart, WorkloadPatches::stop, attempt);
         long deadline = System.nanoTime() + task.request().timeout().toNanos();
         attempt.await(() -> stillRunning(chart).isEmpty() || System.nanoTime() - deadline > 0);
-        List<String> running = stillRunning(chart);
-        return running.isEmpty()
-                ? Outcome.next(task.at(Phase.RECORD))
-                : Outcome.failed("The application did not stop in time. " + running.get(0));
+        return stillRunning(chart);
     }
 
     private List<String> stillRunning(Rendered chart) throws IOException {
         return new PodRollout(kubernetes.state(), kubernetes.nodes(), chart).stillRunning();
     }
 
+    private void patchForHelm(Rendered chart, Function<JsonNode, Optional<ObjectNode>> change, StepAttempt attempt)
+            throws IOException {
+        patch(chart.stoppable(), FieldHandover.MANAGER, change, attempt);
+        patch(chart.stoppable(), FieldHandover.MANAGER, FieldHandover::toHelm, attempt);
+    }
+
     /** Skips the objects that do not exist. */
-    private void patch(List<Resource> objects, Function<JsonNode, Optional<ObjectNode>> change, StepAttempt attempt)
+    private void patch(
+            List<Resource> objects,
+            String manager,
+            Function<JsonNode, Optional<ObjectNode>> change,
+            StepAttempt attempt)
             throws IOException {
         ServerObjects server = new ServerObjects(kubernetes.api());
         for (Resource object : objects) {
@@ -71,7 +91,8 @@ record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter
                 Optional<ObjectNode> patch = reply.succeeded() ? change.apply(reply.body()) : Optional.empty();
                 if (patch.isPresent()) {
                     attempt.check();
-                    reply = server.patch(apiVersion, object.key(), patch.get().toString(), budget);
+                    reply = server.patch(
+                            apiVersion, object.key(), manager, patch.get().toString(), budget);
                 }
                 if (!reply.succeeded() && !reply.isNotFound()) { // the server's message may quote secrets
                     throw new IOException("Kubernetes refuses to change the %s %s, with the status %d"

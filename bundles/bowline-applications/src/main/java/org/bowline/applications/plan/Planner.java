@@ -78,7 +78,13 @@ public final class Planner {
             List<String> signers,
             int revision,
             List<String> erase,
-            SnapshotUse snapshot) {}
+            SnapshotUse snapshot,
+            boolean stopped) {
+        /** For an operation that applies no revision. */
+        static Target of(String version, List<String> erase) {
+            return new Target(version, null, null, List.of(), 0, erase, SnapshotUse.NONE, false);
+        }
+    }
 
     /** See {@link Request#snapshot} and {@link Request#restoreTargets}. */
     private record SnapshotUse(String name, Map<String, HostId> restoreTargets) {
@@ -139,7 +145,8 @@ public final class Planner {
         List<String> signers = trust.checkDeployment(source, rendered);
         List<ChartSecret> restored = data.planSecrets(plan, state, rendered);
         Rendered expected = rendered.withPasswordsOf(restored);
-        check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected));
+        boolean stopped = isStopped(state, plan.from());
+        check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected), stopped);
         data.describeValues(plan, state);
         String snapshot = action.isHelmUpgrade() ? planSnapshot(plan, state) : "";
         Allowance allowance = cluster.checkPrivileges(plan, state, checked.privileges(), rendered, values);
@@ -150,7 +157,8 @@ public final class Planner {
                 signers,
                 0,
                 List.of(),
-                new SnapshotUse(snapshot, Map.of()));
+                new SnapshotUse(snapshot, Map.of()),
+                stopped);
         return new Planned(
                 plan.build(source.version(), values, rendered),
                 state.application(),
@@ -196,24 +204,23 @@ public final class Planner {
         Optional<ChartPackage> source = packages.all().stream()
                 .filter(one -> id.equals(Optional.of(one.id())))
                 .findFirst();
-        check(plan, state, to);
-        cluster.checkDefinitions(plan, state, stored, !withData);
+        boolean stopped = isStopped(state, plan.from());
+        boolean runsHooks = !withData && !stopped;
+        check(plan, state, to, stopped);
+        cluster.checkDefinitions(plan, state, stored, runsHooks);
         TrustCheck trust = new TrustCheck(packages.trustRule(), images, plan, state.application());
         List<String> signers = trust.checkRollback(source, to);
         SnapshotUse snapshot = planData(plan, state.application(), to, withData);
         Allowance allowance =
                 cluster.checkPrivileges(plan, state, cluster.privileges(stored), to.rendered(), to.values());
-        List<ObjectKey> hooks = withData ? List.of() : to.rendered().hookRuns(Action.ROLLBACK);
+        List<ObjectKey> hooks = runsHooks ? to.rendered().hookRuns(Action.ROLLBACK) : List.of();
+        Target target =
+                new Target(to.version(), id.orElse(null), null, signers, to.number(), List.of(), snapshot, stopped);
         return new Planned(
                 plan.build(to.version(), to.values(), to.rendered()),
                 state.application(),
                 plan.installedClaims(),
-                request(
-                        Action.ROLLBACK,
-                        state,
-                        new Target(to.version(), id.orElse(null), null, signers, to.number(), List.of(), snapshot),
-                        timeout,
-                        actor),
+                request(Action.ROLLBACK, state, target, timeout, actor),
                 OperationData.of(to.values(), Map.of(), to.rendered().claims())
                         .withPreparation(new Preparation(List.of(), hooks, List.of(), allowance)));
     }
@@ -260,12 +267,7 @@ public final class Planner {
                 plan.buildUninstall(),
                 state.application(),
                 plan.installedClaims(),
-                request(
-                        Action.UNINSTALL,
-                        state,
-                        new Target(plan.from().version(), null, null, List.of(), 0, names, SnapshotUse.NONE),
-                        Optional.empty(),
-                        actor),
+                request(Action.UNINSTALL, state, Target.of(plan.from().version(), names), Optional.empty(), actor),
                 OperationData.of(values, Map.of(), claims));
     }
 
@@ -274,18 +276,20 @@ public final class Planner {
             throws IOException {
         Preconditions.checkInstalled(action, state);
         Revision current = state.currentRevision(releases);
-        ReleaseName release = state.application().release();
-        Plan.Builder plan = SwitchPlan.of(action, release, current, rollout(current));
+        Plan.Builder plan = SwitchPlan.of(action, state, current, rollout(current));
         for (String title : data.runningReplacements(state.application(), current)) {
             plan.refuse(new Reason(ApplicationRefusals.BUSY, "\"" + title + "\" is running"));
         }
-        Target unchanged = new Target(current.version(), null, null, List.of(), 0, List.of(), SnapshotUse.NONE);
         return new Planned(
                 plan.build(),
                 state.application(),
                 current.rendered().claims().keySet(),
-                request(action, state, unchanged, timeout, actor),
+                request(action, state, Target.of(current.version(), List.of()), timeout, actor),
                 OperationData.of(Values.NONE, Map.of(), Map.of()));
+    }
+
+    private boolean isStopped(ReleaseState state, Revision current) throws IOException {
+        return state.isUnreverted() || rollout(current).hasStoppedWorkloads();
     }
 
     private PodRollout rollout(Revision revision) throws IOException {
@@ -307,7 +311,7 @@ public final class Planner {
         return new PlanBuilder(action, state, state.currentRevision(releases));
     }
 
-    private void check(PlanBuilder plan, ReleaseState state, Revision to) throws IOException {
+    private void check(PlanBuilder plan, ReleaseState state, Revision to, boolean stopped) throws IOException {
         ReleaseName release = state.application().release();
         Set<String> occupied = monitor.latest().stream()
                 .filter(status -> status.release().equals(release))
@@ -317,11 +321,8 @@ public final class Planner {
         if (kubernetes.state().isStale()) {
             plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
-        if (rollout(plan.from()).hasStoppedWorkloads()) {
-            plan.basedOn("stopped");
-            plan.warn(
-                    release.name()
-                            + " is stopped, and this change starts it. The installed version starts first and can change the data, unless the data is rolled back too");
+        if (stopped) {
+            StoppedCheck.check(plan, to.rendered());
         }
         images.check(plan, to.rendered().images(), kubernetes.nodes(), occupied);
         cluster.checkRequirements(plan, to.rendered());
@@ -355,6 +356,7 @@ public final class Planner {
                 state.deployed(),
                 target.revision(),
                 !hasFailedToUninstall(state),
+                target.stopped(),
                 target.erase(),
                 target.snapshot().name(),
                 target.snapshot().restoreTargets(),

@@ -9,13 +9,15 @@ import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.status.PodRollout;
 
 /** Describes a restart, a stop or a start. Pure functions. */
 final class SwitchPlan {
     private SwitchPlan() {}
 
-    static Plan.Builder of(Action action, ReleaseName release, Revision current, PodRollout pods) {
+    static Plan.Builder of(Action action, ReleaseState state, Revision current, PodRollout pods) {
+        ReleaseName release = state.application().release();
         Rendered chart = current.rendered();
         Plan.Builder plan = Plan.titled(action.title(release, current.version()));
         plan.basedOn("revision " + current.number());
@@ -23,6 +25,11 @@ final class SwitchPlan {
             return plan.refuse(new Reason(
                     ApplicationRefusals.NO_WORKLOADS,
                     "The chart of " + release.name() + " has no Deployment, StatefulSet or DaemonSet"));
+        }
+        if (action != Action.STOP && state.isUnreverted()) {
+            return plan.refuse(new Reason(
+                    ApplicationRefusals.CHANGE_INCOMPLETE,
+                    "The objects of " + release.name() + " may belong to different revisions"));
         }
         if (action == Action.RESTART && pods.hasStoppedWorkloads()) {
             return plan.refuse(new Reason(ApplicationRefusals.STOPPED, release.name() + " has no pods to restart"));

@@ -107,6 +107,13 @@ public record Application(
                 .findFirst();
     }
 
+    /** Returns whether a revision is left from a failure that was not rolled back; see {@link Request#stopped}. */
+    public boolean isUnreverted(int revision) {
+        return creatorOf(revision)
+                .filter(creator -> !creator.succeeded() && creator.request().stopped())
+                .isPresent();
+    }
+
     /** Returns the name of the snapshot that was taken when a successful upgrade replaced a revision. */
     public Optional<String> lastSnapshotOf(int revision) {
         return history().stream()

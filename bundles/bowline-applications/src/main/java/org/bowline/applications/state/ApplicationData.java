@@ -40,14 +40,12 @@ public final class ApplicationData {
         return Optional.ofNullable(service.get()).map(Volumes::current);
     }
 
-    /** Returns each namespace's {@link Volumes#runningInterruption}, for display. Does not block. */
-    public Map<String, String> knownReplacements(Collection<String> namespaces) {
+    /** Returns the {@link Volumes#interruptedClaims} of several namespaces, for display. Does not block. */
+    public Map<String, String> knownInterruptions(Collection<String> namespaces) {
         Map<String, String> titles = new HashMap<>();
         Volumes volumes = service.get();
         if (volumes != null) {
-            for (String namespace : namespaces) {
-                volumes.runningInterruption(namespace).ifPresent(title -> titles.put(namespace, title));
-            }
+            namespaces.forEach(namespace -> titles.putAll(volumes.interruptedClaims(namespace)));
         }
         return titles;
     }

@@ -14,7 +14,9 @@ package org.bowline.applications.state;
 public enum Phase {
     /** Takes a snapshot of the namespace's volumes. */
     SNAPSHOT,
-    /** Deletes the workloads, so that the newer version cannot migrate the restored data again. */
+    /**
+     * Deletes the workloads unless they are stopped, so that the newer version cannot migrate the restored data again.
+     */
     STOP,
     /** Restores the volumes from the snapshot. */
     RESTORE,
@@ -22,7 +24,10 @@ public enum Phase {
     APPLY,
     /** Waits until all pods run the new revision and are ready. */
     VERIFY,
-    /** Returns to the revision that matches the data, or removes a failed first installation. */
+    /**
+     * Returns to the revision that matches the data, removes a failed first installation, or stops an application that
+     * was stopped.
+     */
     REVERT,
     /** Deletes the release, and keeps its volumes. */
     UNINSTALL,

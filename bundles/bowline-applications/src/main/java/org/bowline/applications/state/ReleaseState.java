@@ -44,12 +44,18 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
                 .orElse(0);
     }
 
+    /** Returns whether the objects are as a failed change has left them, so that they may mix two revisions. */
+    public boolean isUnreverted() {
+        return application.isUnreverted(newest());
+    }
+
     /**
      * Returns the revisions that a rollback can restore, newest first. Helm's status is not sufficient, because a
      * rollback marks the failed revision as superseded.
      */
     public List<Releases.Stored> restorable() {
-        int installed = deployed() == 0 ? 0 : 1; // the newest successful revision, or an automatic rollback to it
+        // The newest successful revision, or an automatic rollback to it.
+        int installed = deployed() == 0 || isUnreverted() ? 0 : 1;
         return revisions.stream().filter(this::wasSuccessful).skip(installed).toList();
     }
 

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param fallback the revision to roll back to if the operation fails, or 0 if no revision was deployed
  * @param target the revision that a rollback applies, or 0
  * @param hooks whether an uninstallation runs the chart's hooks
+ * @param stopped whether an upgrade or a rollback starts a stopped application. If it fails, the application is stopped
+ *     again and not rolled back, which would run the earlier revision
  * @param erase the ids of the volumes to erase after uninstalling
  * @param snapshot the snapshot of the volumes that an upgrade takes or a rollback restores; empty if there is none
  * @param restoreTargets the confirmed host for each volume that a rollback restores, by the volume's id
@@ -36,6 +38,7 @@ public record Request(
         int fallback,
         int target,
         boolean hooks,
+        boolean stopped,
         List<String> erase,
         String snapshot,
         Map<String, HostId> restoreTargets,
@@ -51,6 +54,25 @@ public record Request(
 
     public boolean restoresData() {
         return action == Action.ROLLBACK && !snapshot.isEmpty();
+    }
+
+    /** Returns whether a rollback runs the chart's hooks, which may need running pods. */
+    public boolean runsRollbackHooks() {
+        return !restoresData() && !stopped;
+    }
+
+    /**
+     * Returns a sentence to append to the report of a failure, or an empty string if the data is not concerned.
+     *
+     * @param restored whether a rollback had already restored the data
+     */
+    public String describeDataAfterFailure(boolean restored) {
+        if (restoresData()) {
+            return restored ? ". The data was restored" : ". The data was not changed";
+        }
+        return snapshot.isEmpty()
+                ? ""
+                : ". The data was not reverted; its earlier state is in the snapshot " + snapshot;
     }
 
     public Duration timeout() {

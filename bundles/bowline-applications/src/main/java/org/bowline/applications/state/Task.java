@@ -43,7 +43,7 @@ public record Task(ReleaseName release, Request request, Phase phase) {
             case RESTORE -> "Restoring the data";
             case APPLY, UNINSTALL, SWITCH -> describeAction();
             case VERIFY -> "Waiting for the pods";
-            case REVERT -> "Rolling back after a failure";
+            case REVERT -> request.stopped() ? "Stopping after a failure" : "Rolling back after a failure";
             case ERASE -> "Cleaning up";
             case RECORD -> "Recording the result";
         };

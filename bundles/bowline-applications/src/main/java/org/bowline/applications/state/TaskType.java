@@ -55,9 +55,8 @@ record TaskType(Audit audit) implements OperationType<Task> {
     }
 
     private static Step<Task> revertible(Task task, Duration deadline) {
-        return limited(task, deadline)
-                .onFailure(task.at(Phase.REVERT))
-                .cancellable("Stops Helm, and rolls the change back");
+        String undo = task.request().stopped() ? "stops the application again" : "rolls the change back";
+        return limited(task, deadline).onFailure(task.at(Phase.REVERT)).cancellable("Stops Helm, and " + undo);
     }
 
     private static Step<Task> irreversible(Task task, Duration deadline) {

@@ -18,19 +18,14 @@ import org.bowline.volumes.api.Volumes.Volume;
  *
  * @param volumes the volumes that no restore or move has replaced
  * @param volumesKnown false while the volumes module is stopped
- * @param replacements the title of the running restore, move or reset of volumes, by namespace
+ * @param interruptions the title of the restore, move or reset that has stopped a claim's pods, by claim
  */
 record ClusterSnapshot(
         ClusterState objects,
         List<Node> nodes,
         List<Volume> volumes,
         boolean volumesKnown,
-        Map<String, String> replacements) {
-    /** Creates a snapshot in which no volume is being replaced. */
-    ClusterSnapshot(ClusterState objects, List<Node> nodes, List<Volume> volumes, boolean volumesKnown) {
-        this(objects, nodes, volumes, volumesKnown, Map.of());
-    }
-
+        Map<String, String> interruptions) {
     /** Like {@link PodState#cause}, but blames the host that has the pod's data, because it cannot run elsewhere. */
     Optional<Cause> rootCause(PodState pod) {
         Optional<Cause> own = pod.cause();

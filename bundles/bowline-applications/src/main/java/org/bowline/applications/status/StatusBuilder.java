@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
+import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
@@ -25,6 +27,7 @@ import org.bowline.base.application.ObjectKey;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.NetworkProblem;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.Traefik;
+import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +61,17 @@ record StatusBuilder(
                     "Start the application.");
             return new Assessment(new Workload(key.kind(), key.namespace(), key.name(), 0, 0, true), List.of(cause));
         }
+
+        /** For a stopped workload that someone has scaled up, which does not resume the chart's CronJobs. */
+        static Assessment scaledUp(ObjectKey key, int ready, int desired, List<Cause> causes) {
+            Cause suspended = new Cause(
+                    Rank.STARTING,
+                    "The application was stopped and then scaled up, so its CronJobs are still suspended",
+                    "Start the application.");
+            return new Assessment(
+                    new Workload(key.kind(), key.namespace(), key.name(), ready, desired, true),
+                    Stream.concat(causes.stream(), Stream.of(suspended)).toList());
+        }
     }
 
     /** @param ofData the problems with the data in the volumes */
@@ -78,11 +92,13 @@ record StatusBuilder(
         boolean stopped = isStopped(workloads) && !hasReadyPod(pods);
         List<Cause> causes = Stream.concat(ofData.stream(), stopped ? Stream.<Cause>empty() : ofCluster)
                 .toList();
+        Optional<String> interruption = interruption(pods);
+        boolean disturbed = task == null ? interruption.isPresent() : task.disturbsPods();
+        // An operation explains pods that are missing, starting or failing, but not a host that is lost or full.
+        Predicate<Cause> expected = cause -> disturbed && cause.rank() != Rank.HOST;
         List<Reason> problems =
-                problems(causes.stream().filter(cause -> !isExpected(cause)).toList());
-        List<String> waitingFor = problems(
-                        causes.stream().filter(this::isExpected).toList())
-                .stream()
+                problems(causes.stream().filter(expected.negate()).toList());
+        List<String> waitingFor = problems(causes.stream().filter(expected).toList()).stream()
                 .map(Reason::detail)
                 .toList();
         return new ApplicationStatus(
@@ -102,7 +118,7 @@ record StatusBuilder(
                 problems,
                 waitingFor,
                 task == null ? "" : task.request().id(),
-                task == null ? replacement().orElse("") : task.activity(),
+                task == null ? interruption.orElse("") : task.activity(),
                 application.lastFailure(),
                 Stream.concat(
                                 ingresses.stream().flatMap(one -> one.links().stream()),
@@ -141,17 +157,18 @@ record StatusBuilder(
         return causes.stream();
     }
 
-    /** An operation explains pods that are missing, starting or failing, but not a host that is lost or full. */
-    private boolean isExpected(Cause cause) {
-        boolean disturbed = task == null ? replacement().isPresent() : task.disturbsPods();
-        return disturbed && cause.rank() != Rank.HOST;
+    /** Returns the title of an operation on volumes that has stopped the application's pods. */
+    private Optional<String> interruption(List<PodState> pods) {
+        Set<String> declared =
+                application.withClaims(current.rendered().claims().keySet()).claims();
+        return cluster.interruptions().entrySet().stream()
+                .filter(claim -> Rendered.match(declared, claim.getKey()).isPresent() || mounts(pods, claim.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
-    /** Returns the title of an operation on volumes that stops the application's pods. */
-    private Optional<String> replacement() {
-        return volumes().stream()
-                .flatMap(volume -> Stream.ofNullable(cluster.replacements().get(volume.namespace())))
-                .findFirst();
+    private static boolean mounts(List<PodState> pods, String claim) {
+        return pods.stream().anyMatch(pod -> ClaimRefs.mountedBy(pod.pod()).contains(claim));
     }
 
     /** A workload that was deleted, or that the chart does not own, does not keep the application running. */
@@ -259,12 +276,19 @@ record StatusBuilder(
             String reason = "The %s %s has %d of %d pods".formatted(workload.kind(), workload.name(), ready, desired);
             causes = List.of(new Cause(Rank.STARTING, reason, "Check the application's events."));
         }
-        return Assessment.of(workload, ready, desired, causes);
+        boolean suspendsJobs = task == null
+                && progress.get().marked()
+                && !current.rendered().cronJobs().isEmpty();
+        return suspendsJobs
+                ? Assessment.scaledUp(workload, ready, desired, causes)
+                : Assessment.of(workload, ready, desired, causes);
     }
 
     private Assessment assessMissing(ObjectKey workload) {
         if (!newest.rendered().declares(workload)) { // an upgrade has deleted it
-            return Assessment.of(workload, 0, 0, List.of());
+            return application.isUnreverted(newest.number())
+                    ? Assessment.stopped(workload)
+                    : Assessment.of(workload, 0, 0, List.of());
         }
         Cause cause = new Cause(
                 Rank.CANNOT_START,

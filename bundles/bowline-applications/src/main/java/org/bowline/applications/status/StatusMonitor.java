@@ -194,7 +194,7 @@ public final class StatusMonitor implements AutoCloseable {
                     inputs.nodes(),
                     inputs.volumes().orElse(List.of()),
                     inputs.volumes().isPresent(),
-                    data.knownReplacements(namespaces(state))); // they change with the group's revision
+                    data.knownInterruptions(namespaces(state))); // they change with the group's revision
             derived = list(clusterId).derive(cluster, inputs.revisions());
             derivedFrom = inputs;
         }

@@ -33,6 +33,19 @@ class HistoryTest {
     }
 
     @Test
+    void theLastGoodRevisionCanBeRestoredAfterAFailureThatWasNotRolledBack() {
+        Application stopped = INSTALLED.finish(Fixtures.stoppedAgain(1));
+
+        for (List<Stored> revisions : List.of(
+                List.of(stored(2, "failed"), stored(1, "deployed")),
+                List.of(stored(2, "deployed"), stored(1, "superseded")))) {
+            assertThat(new ReleaseState(stopped, revisions).restorable())
+                    .extracting(Stored::number)
+                    .containsExactly(1);
+        }
+    }
+
+    @Test
     void theLastGoodRevisionCanBeRestoredIfNoneIsDeployed() {
         ReleaseState state = new ReleaseState(NEW, List.of(stored(2, "failed"), stored(1, "superseded")));
 

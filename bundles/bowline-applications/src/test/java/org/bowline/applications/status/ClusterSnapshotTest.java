@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
@@ -39,7 +40,7 @@ class ClusterSnapshotTest {
                 metadata: {namespace: shop, name: rows, annotations: {%s: Read-only file system}}
                 status: {phase: %s}
                 """.formatted(Volumes.LAST_FAILURE, phase));
-        return new ClusterSnapshot(ClusterState.of(List.of(pod, claim)), List.of(), List.of(), true)
+        return new ClusterSnapshot(ClusterState.of(List.of(pod, claim)), List.of(), List.of(), true, Map.of())
                 .rootCause(PodState.of(pod, List.of()))
                 .orElseThrow()
                 .reason();
@@ -55,7 +56,7 @@ class ClusterSnapshotTest {
         Volume volume = new Volume(
                 "pv", claim, HOST, "b", true, Optional.empty(), Instant.EPOCH, Optional.empty(), Optional.of(full));
         List<Node> nodes = List.of(new Node("b", HOST, "b", "192.0.2.2", false, true, true));
-        return new ClusterSnapshot(ClusterState.of(List.of(killed)), nodes, List.of(volume), true)
+        return new ClusterSnapshot(ClusterState.of(List.of(killed)), nodes, List.of(volume), true, Map.of())
                 .rootCause(PodState.of(killed, nodes))
                 .orElseThrow()
                 .reason();

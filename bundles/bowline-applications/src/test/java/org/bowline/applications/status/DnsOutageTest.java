@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.applications.model.ApplicationStatus;
@@ -83,7 +84,7 @@ class DnsOutageTest {
     }
 
     private ApplicationStatus status() {
-        ClusterSnapshot cluster = new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(), true);
+        ClusterSnapshot cluster = new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(), true, Map.of());
         return new StatusBuilder(cluster, NEW, null, revision(), revision(), true).status("shop", List.of());
     }
 

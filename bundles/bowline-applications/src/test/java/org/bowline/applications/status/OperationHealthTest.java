@@ -25,6 +25,7 @@ import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.Task;
+import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ class OperationHealthTest {
     }
 
     private ClusterSnapshot cluster() {
-        return new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(), true);
+        return new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(), true, Map.of());
     }
 
     private ApplicationStatus status(@Nullable Task task) {
@@ -80,15 +81,16 @@ class OperationHealthTest {
         ClusterSnapshot moving = new ClusterSnapshot(
                 ClusterState.of(objects),
                 nodes,
-                List.of(Fixtures.volume("pv", "data")),
+                List.of(Fixtures.volume("pv", "data"), Fixtures.volume("other", "other")),
                 true,
-                Map.of("shop", "Move shop/data"));
+                Map.of("shop/data", "Move shop/data"));
         Application owner = NEW.withClaims(Set.of("shop/data"));
+        Application neighbour = NEW.withClaims(Set.of("shop/other"));
 
         assertThat(new StatusBuilder(moving, owner, null, CHART, CHART, true).status("shop", List.of()))
                 .extracting(ApplicationStatus::health, ApplicationStatus::activity)
                 .containsExactly(Health.PENDING, "Move shop/data");
-        assertThat(new StatusBuilder(moving, NEW, null, CHART, CHART, true)
+        assertThat(new StatusBuilder(moving, neighbour, null, CHART, CHART, true)
                         .status("shop", List.of())
                         .health())
                 .isEqualTo(Health.DOWN);
@@ -139,12 +141,53 @@ class OperationHealthTest {
     }
 
     @Test
+    void anApplicationWhoseFailedChangeHasDeletedItsWorkloadsIsStillStopped() {
+        Revision renamed = new Revision(
+                2,
+                "shop",
+                "2.0.0",
+                "",
+                "",
+                Values.NONE,
+                revision("{kind: Deployment, metadata: {name: new}}").rendered());
+        Application application = NEW.finish(Fixtures.stoppedAgain(1));
+
+        ApplicationStatus status =
+                new StatusBuilder(cluster(), application, null, CHART, renamed, true).status("shop", List.of());
+
+        assertThat(status.health()).isEqualTo(Health.STOPPED);
+    }
+
+    @Test
     void anApplicationThatWasPartlyScaledUpIsDown() {
         deployment("web", 1, true);
         deployment("db", 0, true);
 
         assertThat(status(null).health()).isEqualTo(Health.DOWN);
         assertThat(status(null).problems()).extracting(Reason::detail).contains("The Deployment db is stopped");
+    }
+
+    @Test
+    void scalingUpAStoppedApplicationLeavesItsCronJobsSuspended() {
+        Revision chart =
+                revision("{kind: Deployment, metadata: {name: web}}", "{kind: CronJob, metadata: {name: mail}}");
+        deployment("web", 1, true);
+        objects.add(object(Pod.class, """
+                metadata:
+                  namespace: shop
+                  name: web-1
+                  creationTimestamp: '2026-01-01T00:00:00Z'
+                  ownerReferences: [{kind: Deployment, name: web}]
+                spec: {}
+                status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
+                """));
+
+        ApplicationStatus status =
+                new StatusBuilder(cluster(), NEW, null, chart, chart, true).status("shop", List.of());
+
+        assertThat(status.health()).isEqualTo(Health.DEGRADED);
+        assertThat(status.problems()).singleElement().asString().contains("CronJobs", "Start the application");
+        assertThat(status.workloads()).as("the page offers Start").allMatch(ApplicationStatus.Workload::stopped);
     }
 
     @ParameterizedTest

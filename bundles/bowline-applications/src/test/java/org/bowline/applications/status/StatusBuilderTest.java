@@ -95,7 +95,7 @@ class StatusBuilderTest {
     }
 
     private ClusterSnapshot cluster() {
-        return new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(volume("pv", "data-db")), true);
+        return new ClusterSnapshot(ClusterState.of(objects), nodes, List.of(volume("pv", "data-db")), true, Map.of());
     }
 
     private ApplicationStatus status() {

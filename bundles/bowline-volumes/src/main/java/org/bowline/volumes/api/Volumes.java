@@ -110,8 +110,13 @@ public interface Volumes {
     /** Returns the title of an operation that is giving claims of the namespace other volumes. Does not block. */
     Optional<String> runningReplacement(String namespace);
 
-    /** Like {@link #runningReplacement}, but from when the pods are stopped until they are ready again. */
-    Optional<String> runningInterruption(String namespace);
+    /**
+     * Returns the claims of a namespace whose pods a restore, move or reset has stopped, until they are ready again.
+     * Does not block.
+     *
+     * @return the operation's title, by the claim's {@code namespace/name}
+     */
+    Map<String, String> interruptedClaims(String namespace);
 
     /** Returns whether the namespace has volumes that snapshots are taken of. */
     boolean covers(String namespace) throws IOException;

@@ -69,7 +69,7 @@ class VolumeUserApiIT extends VolumeScenario {
         assertThat(plan.fingerprint()).isNotEqualTo(matching.fingerprint());
         a.replacements.start(restore, Approval.of(plan), USER);
         assertThat(a.service.runningReplacement(namespace)).isPresent();
-        assertThat(a.service.runningInterruption(namespace))
+        assertThat(a.service.interruptedClaims(namespace))
                 .as("the pods still run during the copy")
                 .isEmpty();
 
