@@ -3,8 +3,8 @@ package org.bowline.graphs;
 import java.io.IOException;
 import java.util.List;
 import org.bowline.api.RefusedException;
-import org.bowline.graphs.store.Kind;
 import org.bowline.graphs.store.Range;
+import org.bowline.graphs.store.SubjectKind;
 import org.bowline.spi.metrics.UsageHistory;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
@@ -55,12 +55,12 @@ public final class GraphRoutes implements Routes {
 
     private void application(Exchange exchange) throws IOException {
         String id = exchange.pathParameter("id");
-        exchange.respond(graphs.ofCluster(Kind.APPLICATION, id, Range.parse(rangeName(exchange))));
+        exchange.respond(graphs.ofCluster(SubjectKind.APPLICATION, id, Range.parse(rangeName(exchange))));
     }
 
     private void volume(Exchange exchange) throws IOException {
         String claim = exchange.pathParameter("namespace") + "/" + exchange.pathParameter("claim");
-        exchange.respond(graphs.ofCluster(Kind.VOLUME, claim, Range.parse(rangeName(exchange))));
+        exchange.respond(graphs.ofCluster(SubjectKind.VOLUME, claim, Range.parse(rangeName(exchange))));
     }
 
     private static String rangeName(Exchange exchange) throws RefusedException {

@@ -21,13 +21,13 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.graphs.source.Application;
+import org.bowline.graphs.source.ObservedApplication;
 import org.bowline.graphs.source.ApplicationSampler;
 import org.bowline.graphs.source.HostSampler;
 import org.bowline.graphs.source.PodUsage;
 import org.bowline.graphs.store.GraphStore;
-import org.bowline.graphs.store.History;
-import org.bowline.graphs.store.Kind;
+import org.bowline.graphs.store.TimeSeries;
+import org.bowline.graphs.store.SubjectKind;
 import org.bowline.graphs.store.Metric;
 import org.bowline.graphs.store.Range;
 import org.bowline.graphs.store.Subject;
@@ -121,13 +121,13 @@ public final class Recorder {
     Duration round() {
         GroupView view = group.view();
         Map<Subject, Map<Metric, Double>> samples = new LinkedHashMap<>();
-        samples.put(new Subject(Kind.HOST, view.self().value()), sampleHost());
+        samples.put(new Subject(SubjectKind.HOST, view.self().value()), sampleHost());
         if (!started) { // CPU and network usage need an earlier reading
             started = true;
             return FIRST_INTERVAL;
         }
         latest = view.voter() ? sampleApplications() : Map.of();
-        latest.forEach((id, sample) -> samples.put(new Subject(Kind.APPLICATION, id), sample.values()));
+        latest.forEach((id, sample) -> samples.put(new Subject(SubjectKind.APPLICATION, id), sample.values()));
         if (view.voter()) {
             samples.putAll(sampleVolumes());
         }
@@ -170,13 +170,13 @@ public final class Recorder {
                     .filter(bytes -> report != null && report.reachable())
                     .map(bytes -> Map.of(Metric.SIZE, (double) bytes))
                     .orElse(Map.of());
-            samples.put(new Subject(Kind.VOLUME, volume.claim()), sample);
+            samples.put(new Subject(SubjectKind.VOLUME, volume.claim()), sample);
         }
         return samples;
     }
 
-    private List<Application> applications() throws IOException {
-        return Application.read(List.copyOf(applicationMetrics));
+    private List<ObservedApplication> applications() throws IOException {
+        return ObservedApplication.read(List.copyOf(applicationMetrics));
     }
 
     private List<Volumes.Volume> currentVolumes() {
@@ -185,10 +185,10 @@ public final class Recorder {
     }
 
     /** Returns the ids of the subjects that exist now, whether or not they have a history yet. */
-    List<String> existing(Kind kind) throws IOException {
+    List<String> existing(SubjectKind kind) throws IOException {
         return switch (kind) {
             case HOST -> List.of(group.view().self().value());
-            case APPLICATION -> applications().stream().map(Application::id).toList();
+            case APPLICATION -> applications().stream().map(ObservedApplication::id).toList();
             case VOLUME -> currentVolumes().stream().map(Volumes.Volume::claim).toList();
         };
     }
@@ -199,7 +199,7 @@ public final class Recorder {
      * @param name see {@link Subject#id}. An application's namespace can be omitted if its name is unique
      * @throws RefusedException {@code NOT_FOUND}, or {@link #TOO_MANY} if the subject is beyond the store's limit
      */
-    Graph graph(Kind kind, String name, Range range) throws IOException {
+    Graph graph(SubjectKind kind, String name, Range range) throws IOException {
         List<String> existing = existing(kind);
         List<String> named =
                 existing.stream().filter(id -> id.startsWith(name + "@")).toList();
@@ -224,24 +224,24 @@ public final class Recorder {
         return series(store.read(subject, range));
     }
 
-    private static List<Graph.Series> series(History history) {
-        return history.values().entrySet().stream()
+    private static List<Graph.Series> series(TimeSeries points) {
+        return points.values().entrySet().stream()
                 .map(entry -> Graph.Series.of(entry.getKey().id(), entry.getValue()))
                 .toList();
     }
 
     private Graph graph(Subject subject, Range range) {
-        History history = store.read(subject, range);
+        TimeSeries points = store.read(subject, range);
         GroupView view = group.view();
-        Instant start = history.end().minusSeconds(range.seconds());
+        Instant start = points.end().minusSeconds(range.seconds());
         return new Graph(
                 subject.id(),
                 view.name(view.self()),
-                history.end(),
+                points.end(),
                 range.step(),
-                series(history),
-                subject.kind() == Kind.APPLICATION ? pods(subject.id()) : List.of(),
-                subject.kind() == Kind.VOLUME ? snapshots(subject.id(), start) : List.of());
+                series(points),
+                subject.kind() == SubjectKind.APPLICATION ? pods(subject.id()) : List.of(),
+                subject.kind() == SubjectKind.VOLUME ? snapshots(subject.id(), start) : List.of());
     }
 
     private List<PodUsage> pods(String application) {

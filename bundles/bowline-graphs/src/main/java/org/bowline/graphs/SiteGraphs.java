@@ -22,7 +22,7 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.graphs.source.FanOut;
-import org.bowline.graphs.store.Kind;
+import org.bowline.graphs.store.SubjectKind;
 import org.bowline.graphs.store.Range;
 import org.bowline.graphs.store.Subject;
 import org.bowline.spi.metrics.UsageHistory;
@@ -49,7 +49,7 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
         CLUSTER_USAGE
     }
 
-    record Query(Kind kind, String name, Range range) {
+    record Query(SubjectKind kind, String name, Range range) {
         Query { // the value may come from another host
             Objects.requireNonNull(kind);
             Objects.requireNonNull(name);
@@ -83,7 +83,7 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
         if (group.view().member(host).isEmpty() && !host.equals(group.view().self())) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, "No linked host has the id " + host.value());
         }
-        return ask(host, Operation.GRAPH, new Query(Kind.HOST, host.value(), range), Graph.class);
+        return ask(host, Operation.GRAPH, new Query(SubjectKind.HOST, host.value(), range), Graph.class);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
      *
      * @throws RefusedException {@code LEADER_UNREACHABLE}, {@code PEER_UNREACHABLE}, or see {@link Recorder#graph}
      */
-    Graph ofCluster(Kind kind, String name, Range range) throws IOException {
+    Graph ofCluster(SubjectKind kind, String name, Range range) throws IOException {
         return ask(voter(), Operation.GRAPH, new Query(kind, name, range), Graph.class);
     }
 
@@ -109,7 +109,7 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
             if (graph == null) {
                 missing.add("Host " + member.facts().name() + " did not report its usage");
             } else {
-                rows.addAll(UsageRows.of(Kind.HOST, member.facts().name(), graph.series()));
+                rows.addAll(UsageRows.of(SubjectKind.HOST, member.facts().name(), graph.series()));
             }
         }
         try {
@@ -179,7 +179,7 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
 
     private Report clusterUsage(Range range) throws IOException {
         List<Row> rows = new ArrayList<>();
-        for (Kind kind : List.of(Kind.APPLICATION, Kind.VOLUME)) {
+        for (SubjectKind kind : List.of(SubjectKind.APPLICATION, SubjectKind.VOLUME)) {
             for (String id : recorder.existing(kind)) {
                 rows.addAll(UsageRows.of(kind, id, recorder.series(new Subject(kind, id), range)));
             }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
-import org.bowline.graphs.store.Kind;
 import org.bowline.graphs.store.Metric;
+import org.bowline.graphs.store.SubjectKind;
 import org.bowline.spi.metrics.UsageHistory.Row;
 import org.bowline.spi.metrics.UsageHistory.Unit;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class UsageRows {
     private UsageRows() {}
 
     /** @param name the subject's display name */
-    static List<Row> of(Kind kind, String name, List<Graph.Series> graph) {
+    static List<Row> of(SubjectKind kind, String name, List<Graph.Series> graph) {
         List<Row> rows = new ArrayList<>();
         for (Metric metric : kind.metrics()) {
             if (!metric.isState() && metric != Metric.MEMORY_TOTAL && metric != Metric.DISK_TOTAL) {
@@ -32,7 +32,7 @@ final class UsageRows {
                         any ? known.getMax() : null));
             }
         }
-        if (kind == Kind.APPLICATION) {
+        if (kind == SubjectKind.APPLICATION) {
             rows.add(new Row(kind.label(), name, "availability", Unit.PERCENT, null, availability(graph), null));
         }
         return rows;

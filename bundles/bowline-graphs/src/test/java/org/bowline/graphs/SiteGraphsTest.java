@@ -27,7 +27,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.graphs.source.ApplicationSampler;
 import org.bowline.graphs.source.HostSampler;
 import org.bowline.graphs.store.GraphStore;
-import org.bowline.graphs.store.Kind;
+import org.bowline.graphs.store.SubjectKind;
 import org.bowline.graphs.store.Range;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.spi.metrics.UsageHistory.Report;
@@ -183,7 +183,7 @@ class SiteGraphsTest {
     void anApplicationInAnUnknownStateHasAGap() throws IOException {
         shopIs("healthy", "unknown", "down");
 
-        Graph shop = follower.graphs.ofCluster(Kind.APPLICATION, "shop", Range.HOUR);
+        Graph shop = follower.graphs.ofCluster(SubjectKind.APPLICATION, "shop", Range.HOUR);
 
         assertThat(shop.id()).isEqualTo("shop@retail");
         assertThat(values(shop, "healthy")).endsWith(100.0, null, 0.0);
@@ -195,8 +195,8 @@ class SiteGraphsTest {
         applications.put("shop@retail", "healthy");
         applications.put("shop@test", "down");
 
-        assertRefused(Refusal.NOT_FOUND, () -> follower.graphs.ofCluster(Kind.APPLICATION, "shop", Range.HOUR));
-        assertThat(values(follower.graphs.ofCluster(Kind.APPLICATION, "shop@test", Range.HOUR), "down"))
+        assertRefused(Refusal.NOT_FOUND, () -> follower.graphs.ofCluster(SubjectKind.APPLICATION, "shop", Range.HOUR));
+        assertThat(values(follower.graphs.ofCluster(SubjectKind.APPLICATION, "shop@test", Range.HOUR), "down"))
                 .containsOnlyNulls();
     }
 
@@ -207,7 +207,7 @@ class SiteGraphsTest {
         }
         nextMinute();
 
-        assertRefused(Recorder.TOO_MANY, () -> follower.graphs.ofCluster(Kind.APPLICATION, "app-300", Range.HOUR));
+        assertRefused(Recorder.TOO_MANY, () -> follower.graphs.ofCluster(SubjectKind.APPLICATION, "app-300", Range.HOUR));
     }
 
     @Test
@@ -220,7 +220,7 @@ class SiteGraphsTest {
         snapshots.add(new Volumes.SavedData("retail/logs", "new", Optional.empty(), now.minusSeconds(1)));
         snapshots.add(new Volumes.SavedData("retail/data", "old", Optional.empty(), now.minus(Duration.ofHours(2))));
 
-        Graph graph = leader.graphs.ofCluster(Kind.VOLUME, "retail/data", Range.HOUR);
+        Graph graph = leader.graphs.ofCluster(SubjectKind.VOLUME, "retail/data", Range.HOUR);
 
         assertThat(values(graph, "size")).endsWith(5000.0, null, 4000.0);
         assertThat(graph.snapshots()).containsExactly(now);
@@ -233,7 +233,7 @@ class SiteGraphsTest {
         });
         volumeOn(leader, "pvc-1", 5000);
 
-        assertThat(values(leader.graphs.ofCluster(Kind.VOLUME, "retail/data", Range.HOUR), "size"))
+        assertThat(values(leader.graphs.ofCluster(SubjectKind.VOLUME, "retail/data", Range.HOUR), "size"))
                 .endsWith(5000.0);
     }
 
@@ -264,7 +264,7 @@ class SiteGraphsTest {
         assertRefused(Refusal.PEER_UNREACHABLE, () -> follower.graphs.ofHost(leader.member.id(), Range.HOUR));
 
         board.reachable(leader.member.id(), false);
-        assertRefused(Refusal.LEADER_UNREACHABLE, () -> follower.graphs.ofCluster(Kind.VOLUME, "a/b", Range.HOUR));
+        assertRefused(Refusal.LEADER_UNREACHABLE, () -> follower.graphs.ofCluster(SubjectKind.VOLUME, "a/b", Range.HOUR));
         Report report = follower.graphs.summarise("hour");
         assertThat(report.items()).extracting(Row::name).containsOnly("beta");
         assertThat(report.missing()).hasSize(2).first().asString().contains("alpha");
@@ -274,6 +274,6 @@ class SiteGraphsTest {
     void unknownRangesHostsAndVolumesAreRefused() {
         assertRefused(Refusal.REQUEST_INVALID, () -> leader.graphs.summarise("year"));
         assertRefused(Refusal.HOST_UNKNOWN, () -> leader.graphs.ofHost(FakeClusters.BETA, Range.HOUR));
-        assertRefused(Refusal.NOT_FOUND, () -> follower.graphs.ofCluster(Kind.VOLUME, "no/such", Range.HOUR));
+        assertRefused(Refusal.NOT_FOUND, () -> follower.graphs.ofCluster(SubjectKind.VOLUME, "no/such", Range.HOUR));
     }
 }

@@ -52,12 +52,12 @@ public final class ApplicationSampler {
      * Returns a sample for each application, by its id. Blocks on the kubelets for up to 20 s. CPU and memory are
      * omitted unless every running pod was measured, because a partial sum would look like a drop in usage.
      */
-    public Map<String, Sample> sample(List<Application> applications) throws InterruptedException {
+    public Map<String, Sample> sample(List<ObservedApplication> applications) throws InterruptedException {
         Map<String, List<RunningPod>> running = runningPods(applications);
         Map<String, PodStats> current =
                 measure(running.values().stream().flatMap(List::stream).toList());
         Map<String, Sample> samples = new LinkedHashMap<>();
-        for (Application application : applications) {
+        for (ObservedApplication application : applications) {
             Map<Metric, Double> values = new EnumMap<>(Metric.class);
             application.state().ifPresent(state -> values.put(state, 100.0));
             List<RunningPod> pods = running.get(application.id());
@@ -77,13 +77,13 @@ public final class ApplicationSampler {
     }
 
     /** Omits the applications whose pods are unknown. A pod on a lost host does not run. */
-    private Map<String, List<RunningPod>> runningPods(List<Application> applications) {
+    private Map<String, List<RunningPod>> runningPods(List<ObservedApplication> applications) {
         Map<String, List<RunningPod>> running = new HashMap<>();
         try {
             ClusterState state = kubernetes.state();
             Map<String, Node> nodes = new HashMap<>();
             kubernetes.nodes().stream().filter(node -> !node.lost()).forEach(node -> nodes.put(node.name(), node));
-            for (Application application : applications) {
+            for (ObservedApplication application : applications) {
                 if (!state.isStale() && application.state().isPresent()) {
                     List<RunningPod> pods = application.pods().stream()
                             .flatMap(name -> ifRunning(name, state, nodes).stream())

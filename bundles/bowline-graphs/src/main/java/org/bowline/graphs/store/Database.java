@@ -42,14 +42,14 @@ final class Database {
     private final Memory memory;
     private final RrdDb rrd; // holds nothing that needs to be closed
 
-    private Database(Kind kind, Memory memory, RrdDb.Builder builder) throws IOException {
+    private Database(SubjectKind kind, Memory memory, RrdDb.Builder builder) throws IOException {
         this.metrics = kind.metrics();
         this.memory = memory;
         this.rrd = builder.setBackendFactory(memory).build();
     }
 
     /** Creates a database for samples from the given time on. */
-    static Database create(Kind kind, long time) {
+    static Database create(SubjectKind kind, long time) {
         // Starting with a whole interval makes the time before the first sample count for no state.
         RrdDef definition = definition(kind, Range.MONTH.roundDown(time - STEP));
         try {
@@ -64,7 +64,7 @@ final class Database {
      *
      * @throws IOException if the database has another layout, as after an update that changed the metrics
      */
-    static Database open(Kind kind, byte[] bytes) throws IOException {
+    static Database open(SubjectKind kind, byte[] bytes) throws IOException {
         if (bytes.length != size(kind)) {
             throw new IOException("a database has " + bytes.length + " bytes instead of " + size(kind));
         }
@@ -80,11 +80,11 @@ final class Database {
     }
 
     /** Returns the size in bytes of every database of this kind. */
-    static int size(Kind kind) {
+    static int size(SubjectKind kind) {
         return (int) definition(kind, 0).getEstimatedSize();
     }
 
-    private static RrdDef definition(Kind kind, long start) {
+    private static RrdDef definition(SubjectKind kind, long start) {
         RrdDef definition = new RrdDef(NAME, start, STEP);
         for (Metric metric : kind.metrics()) {
             definition.addDatasource(sourceName(metric), DsType.GAUGE, STEP, 0, Double.NaN);

@@ -84,7 +84,7 @@ public final class GraphStore implements AutoCloseable {
     }
 
     /** At the limit, evicts the subject that has been gone for longest. Returns false if all of them still exist. */
-    private boolean makeSpace(Kind kind, Map<Subject, ?> existing) {
+    private boolean makeSpace(SubjectKind kind, Map<Subject, ?> existing) {
         if (!isFull(kind)) {
             return true;
         }
@@ -96,7 +96,7 @@ public final class GraphStore implements AutoCloseable {
         return evicted.isPresent();
     }
 
-    private boolean isFull(Kind kind) {
+    private boolean isFull(SubjectKind kind) {
         return databases.keySet().stream()
                         .filter(subject -> subject.kind() == kind)
                         .count()
@@ -104,7 +104,7 @@ public final class GraphStore implements AutoCloseable {
     }
 
     /** Returns the subjects that have a history, sorted by id. */
-    public synchronized List<Subject> subjects(Kind kind) {
+    public synchronized List<Subject> subjects(SubjectKind kind) {
         return databases.keySet().stream()
                 .filter(subject -> subject.kind() == kind)
                 .sorted(Comparator.comparing(Subject::id))
@@ -112,15 +112,15 @@ public final class GraphStore implements AutoCloseable {
     }
 
     /** Returns the points up to now. They are all gaps if the subject has no history. */
-    public synchronized History read(Subject subject, Range range) {
+    public synchronized TimeSeries read(Subject subject, Range range) {
         long minute = Range.HOUR.roundDown(timeline.now());
         long now = minute - lastRound == STEP ? lastRound : minute; // the newest samples may be on their way
         Database database = databases.get(subject);
         Map<Metric, double[]> values = database == null ? gaps(subject.kind(), range) : database.read(range, now);
-        return new History(timeline.toInstant(range.roundUp(now)), values);
+        return new TimeSeries(timeline.toInstant(range.roundUp(now)), values);
     }
 
-    private static Map<Metric, double[]> gaps(Kind kind, Range range) {
+    private static Map<Metric, double[]> gaps(SubjectKind kind, Range range) {
         double[] gaps = new double[range.points()];
         Arrays.fill(gaps, Double.NaN);
         Map<Metric, double[]> values = new EnumMap<>(Metric.class);

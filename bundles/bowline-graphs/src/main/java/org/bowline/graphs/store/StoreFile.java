@@ -68,7 +68,7 @@ record StoreFile(Path path) {
         if (parts.length < 2) {
             throw new IOException("an entry has an invalid name");
         }
-        return new Subject(Kind.valueOf(parts[0]), parts[1]);
+        return new Subject(SubjectKind.valueOf(parts[0]), parts[1]);
     }
 
     /** Replaces the file. A failure leaves the previous file, and no temporary one. */

@@ -78,7 +78,7 @@ class ApplicationSamplerTest {
         List<PodName> pods = Stream.of("web", "db", "job")
                 .map(name -> new PodName("shop", name))
                 .toList();
-        return sampler.sample(List.of(new Application("shop@shop", state, pods)))
+        return sampler.sample(List.of(new ObservedApplication("shop@shop", state, pods)))
                 .get("shop@shop");
     }
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GraphStoreTest {
-    private static final Subject VOLUME = new Subject(Kind.VOLUME, "shop/data");
-    private static final Subject SHOP = new Subject(Kind.APPLICATION, "shop@shop");
+    private static final Subject VOLUME = new Subject(SubjectKind.VOLUME, "shop/data");
+    private static final Subject SHOP = new Subject(SubjectKind.APPLICATION, "shop@shop");
     private static final Duration EIGHT_YEARS = Duration.ofDays(8 * 365);
 
     private Instant now = Instant.parse("2027-01-03T12:00:01Z");
@@ -175,7 +175,7 @@ class GraphStoreTest {
         assertThat(graph(VOLUME, Metric.SIZE, Range.MONTH)).isEmpty();
 
         nextMinute(Map.of());
-        assertThat(store.subjects(Kind.VOLUME)).isEmpty();
+        assertThat(store.subjects(SubjectKind.VOLUME)).isEmpty();
     }
 
     @Test
@@ -237,7 +237,7 @@ class GraphStoreTest {
     }
 
     private static Subject application(int number) {
-        return new Subject(Kind.APPLICATION, "app-" + number + "@default");
+        return new Subject(SubjectKind.APPLICATION, "app-" + number + "@default");
     }
 
     @Test
@@ -246,7 +246,7 @@ class GraphStoreTest {
             nextMinute(applications(first, first + 50));
         }
 
-        assertThat(store.subjects(Kind.APPLICATION))
+        assertThat(store.subjects(SubjectKind.APPLICATION))
                 .containsExactlyInAnyOrderElementsOf(applications(400, 600).keySet());
     }
 
@@ -255,7 +255,7 @@ class GraphStoreTest {
         nextMinute(applications(0, 200));
         nextMinute(applications(0, 210));
 
-        assertThat(store.subjects(Kind.APPLICATION))
+        assertThat(store.subjects(SubjectKind.APPLICATION))
                 .containsExactlyInAnyOrderElementsOf(applications(0, 200).keySet());
         assertThat(graph(application(7), Metric.MEMORY, Range.HOUR)).isEqualTo("7 7");
     }
@@ -264,7 +264,7 @@ class GraphStoreTest {
     @Test
     void aFullStoreFitsIn11MiB() {
         int entryOverhead = 1024; // bytes; two ZIP headers with the longest name
-        long bytes = Arrays.stream(Kind.values())
+        long bytes = Arrays.stream(SubjectKind.values())
                 .mapToLong(kind -> (long) kind.limit() * (Database.size(kind) + entryOverhead))
                 .sum();
 

@@ -9,4 +9,4 @@ import java.util.Map;
  * @param end the end of the last interval, by this host's current clock. That interval may still be in progress
  * @param values the average in each interval, oldest first; NaN in a gap
  */
-public record History(Instant end, Map<Metric, double[]> values) {}
+public record TimeSeries(Instant end, Map<Metric, double[]> values) {}

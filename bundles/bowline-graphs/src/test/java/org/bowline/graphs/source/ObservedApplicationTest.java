@@ -9,7 +9,7 @@ import org.bowline.spi.metrics.MetricSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ApplicationTest {
+class ObservedApplicationTest {
     @ParameterizedTest
     @CsvSource({"1, 1, 2, DEGRADED", "0, 0, 2, DOWN", "0, 0, 0, STOPPED"})
     void anOperationDoesNotHideDowntime(int up, int ready, int desired, Metric expected) throws IOException {
@@ -30,6 +30,6 @@ class ApplicationTest {
             metrics.gauge("bowline_application_desired_pods", "", desired, shop);
         };
 
-        assertThat(Application.read(List.of(source)).get(0).state()).contains(expected);
+        assertThat(ObservedApplication.read(List.of(source)).get(0).state()).contains(expected);
     }
 }

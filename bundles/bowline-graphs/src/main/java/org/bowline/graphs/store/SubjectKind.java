@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** A kind of thing that has graphs. */
-public enum Kind {
+public enum SubjectKind {
     /** Each host records only itself. */
     HOST(1),
     APPLICATION(200),
@@ -12,7 +12,7 @@ public enum Kind {
 
     private final int limit;
 
-    Kind(int limit) {
+    SubjectKind(int limit) {
         this.limit = limit;
     }
 

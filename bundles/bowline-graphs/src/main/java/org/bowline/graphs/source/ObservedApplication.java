@@ -18,19 +18,19 @@ import org.bowline.spi.metrics.Metrics;
  * @param id {@code NAME@NAMESPACE}
  * @param state empty if it is unknown
  */
-public record Application(String id, Optional<Metric> state, List<PodName> pods) {
-    public Application {
+public record ObservedApplication(String id, Optional<Metric> state, List<PodName> pods) {
+    public ObservedApplication {
         pods = List.copyOf(pods);
     }
 
     /** Returns the applications, sorted by id. Does not block. */
-    public static List<Application> read(List<MetricSource> sources) throws IOException {
+    public static List<ObservedApplication> read(List<MetricSource> sources) throws IOException {
         Collector collector = new Collector();
         for (MetricSource source : sources) {
             source.collect(collector);
         }
         return collector.health.entrySet().stream()
-                .map(entry -> new Application(
+                .map(entry -> new ObservedApplication(
                         entry.getKey(),
                         entry.getValue().equals("pending")
                                 ? Optional.of(collector.whileChanging(entry.getKey()))
