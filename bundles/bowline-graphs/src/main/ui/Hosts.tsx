@@ -69,8 +69,9 @@ function Row({ host, range, onOpen }: { host: HostRow; range: Range; onOpen: () 
         <button type="button" class="graph-link" aria-label={`Graphs of ${host.name}`} onClick={onOpen}>
           {host.name}
         </button>
+        {host.health.state === 'unreachable' && <small>Unreachable</small>}
       </th>
-      {host.health.state === 'unreachable' ? <Missing text="Unreachable" /> : <Cells id={host.id} range={range} />}
+      <Cells id={host.id} range={range} />
     </tr>
   );
 }

@@ -1,4 +1,4 @@
-import { Loading, ProblemNotice, Table, type ComponentChildren } from 'bowline';
+import { Loading, Notice, ProblemNotice, Table, type ComponentChildren } from 'bowline';
 import type { Graph } from 'rest';
 import { Chart } from './Chart';
 import { average, latest, peak, RANGES, show, type Plot, type Range, type useGraph } from './graph';
@@ -37,6 +37,12 @@ export function Panel({ polled: { graph, failed }, plots, above, below, events }
   const lines = events?.(graph) ?? [];
   return (
     <div class="graph-panel">
+      {graph.approximate && (
+        <Notice kind="info">
+          The host does not respond. These graphs show the approximate usage that it had reported to {graph.recordedOn},
+          which does not include the network.
+        </Notice>
+      )}
       {above?.(graph)}
       <div class="graph-grid">
         {shown.map((plot) => (

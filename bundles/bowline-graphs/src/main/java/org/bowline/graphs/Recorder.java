@@ -9,28 +9,32 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Member;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.graphs.source.ObservedApplication;
 import org.bowline.graphs.source.ApplicationSampler;
 import org.bowline.graphs.source.HostSampler;
+import org.bowline.graphs.source.ObservedApplication;
 import org.bowline.graphs.source.PodUsage;
+import org.bowline.graphs.source.ReportedUsage;
 import org.bowline.graphs.store.GraphStore;
-import org.bowline.graphs.store.TimeSeries;
-import org.bowline.graphs.store.SubjectKind;
 import org.bowline.graphs.store.Metric;
 import org.bowline.graphs.store.Range;
 import org.bowline.graphs.store.Subject;
+import org.bowline.graphs.store.SubjectKind;
+import org.bowline.graphs.store.TimeSeries;
 import org.bowline.spi.metrics.MetricSource;
 import org.bowline.volumes.api.Volumes;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +48,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes samples once a minute, and serves the graphs that this host has recorded. Every host records itself. Each voter
- * also records the applications and volumes, so their history survives the loss of one.
+ * Takes samples once a minute, and serves the graphs that this host has recorded. Every host records itself, and what
+ * the others report, so that a lost leader has graphs too. Each voter also records the applications and volumes, so
+ * their history survives the loss of one.
  *
  * <p>Thread-safe. Reading does not block. Owns the thread {@code bowline-graphs}.
  */
@@ -126,6 +131,7 @@ public final class Recorder {
             started = true;
             return FIRST_INTERVAL;
         }
+        samples.putAll(sampleOtherHosts(view));
         latest = view.voter() ? sampleApplications() : Map.of();
         latest.forEach((id, sample) -> samples.put(new Subject(SubjectKind.APPLICATION, id), sample.values()));
         if (view.voter()) {
@@ -149,6 +155,23 @@ public final class Recorder {
         }
     }
 
+    /** The voters come first, so that they get a place in the store of a very large site. */
+    private Map<Subject, Map<Metric, Double>> sampleOtherHosts(GroupView view) {
+        Map<HostId, PresenceReport> reports = presence.reports();
+        List<HostId> others = view.members().stream()
+                .map(Member::id)
+                .filter(host -> !host.equals(view.self()))
+                .sorted(Comparator.comparing(host -> !view.voters().contains(host)))
+                .toList();
+        Map<Subject, Map<Metric, Double>> samples = new LinkedHashMap<>();
+        for (HostId host : others) {
+            PresenceReport report = reports.get(host);
+            samples.put(
+                    new Subject(SubjectKind.HOST, host.value()), report == null ? Map.of() : ReportedUsage.of(report));
+        }
+        return samples;
+    }
+
     private Map<String, ApplicationSampler.Sample> sampleApplications() {
         try {
             return applicationSampler.sample(applications());
@@ -160,11 +183,20 @@ public final class Recorder {
         return Map.of();
     }
 
-    /** The last size that an unreachable host reported is no measurement. */
     private Map<Subject, Map<Metric, Double>> sampleVolumes() {
+        try {
+            return sizesOf(currentVolumes());
+        } catch (RuntimeException e) { // another module's failure must not cost the other graphs
+            LOG.warn("Cannot measure the volumes, so their graphs get a gap", e);
+            return Map.of();
+        }
+    }
+
+    /** The last size that an unreachable host reported is no measurement. */
+    private Map<Subject, Map<Metric, Double>> sizesOf(List<Volumes.Volume> current) {
         Map<HostId, PresenceReport> reports = presence.reports();
         Map<Subject, Map<Metric, Double>> samples = new LinkedHashMap<>();
-        for (Volumes.Volume volume : currentVolumes()) {
+        for (Volumes.Volume volume : current) {
             PresenceReport report = reports.get(volume.host());
             Map<Metric, Double> sample = volume.bytes()
                     .filter(bytes -> report != null && report.reachable())
@@ -184,11 +216,20 @@ public final class Recorder {
         return service == null ? List.of() : service.current();
     }
 
+    /** Includes this host, which is no member while it waits for the group's state. */
+    List<HostId> hosts() {
+        GroupView view = group.view();
+        return Stream.concat(Stream.of(view.self()), view.members().stream().map(Member::id))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the ids of the subjects that exist now, whether or not they have a history yet. */
     List<String> existing(SubjectKind kind) throws IOException {
         return switch (kind) {
-            case HOST -> List.of(group.view().self().value());
-            case APPLICATION -> applications().stream().map(ObservedApplication::id).toList();
+            case HOST -> hosts().stream().map(HostId::value).toList();
+            case APPLICATION ->
+                applications().stream().map(ObservedApplication::id).toList();
             case VOLUME -> currentVolumes().stream().map(Volumes.Volume::claim).toList();
         };
     }
@@ -204,19 +245,26 @@ public final class Recorder {
         List<String> named =
                 existing.stream().filter(id -> id.startsWith(name + "@")).toList();
         Subject subject = new Subject(kind, named.size() == 1 ? named.get(0) : name);
-        List<Subject> recorded = store.subjects(kind);
-        if (!recorded.contains(subject)) {
+        if (!store.subjects(kind).contains(subject)) {
             if (!existing.contains(subject.id())) {
                 throw new RefusedException(
                         Refusal.NOT_FOUND,
                         "No %s is named %s".formatted(kind.label(), DisplayName.sanitise(name, 120)));
             }
-            if (recorded.stream().filter(one -> existing.contains(one.id())).count() >= kind.limit()) {
+            if (recorded(kind).size() >= kind.limit()) {
                 throw new RefusedException(
                         TOO_MANY, "Only %d %ss can have graphs".formatted(kind.limit(), kind.label()));
             }
         }
         return graph(subject, range);
+    }
+
+    /** Returns the subjects that exist and have a history, sorted by id. */
+    List<Subject> recorded(SubjectKind kind) throws IOException {
+        Set<String> existing = Set.copyOf(existing(kind));
+        return store.subjects(kind).stream()
+                .filter(subject -> existing.contains(subject.id()))
+                .toList();
     }
 
     /** Returns a subject's points, which are all gaps if it has no history. */
@@ -237,6 +285,8 @@ public final class Recorder {
         return new Graph(
                 subject.id(),
                 view.name(view.self()),
+                subject.kind() == SubjectKind.HOST
+                        && !subject.id().equals(view.self().value()),
                 points.end(),
                 range.step(),
                 series(points),

@@ -22,13 +22,15 @@ import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.transport.Channel;
 import org.bowline.base.rpc.Rpc;
 import org.bowline.graphs.source.FanOut;
-import org.bowline.graphs.store.SubjectKind;
 import org.bowline.graphs.store.Range;
 import org.bowline.graphs.store.Subject;
+import org.bowline.graphs.store.SubjectKind;
 import org.bowline.spi.metrics.UsageHistory;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gets each graph from the host that records it. Any member may ask, because a graph is no more than a viewer sees.
@@ -37,6 +39,7 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component(service = {SiteGraphs.class, UsageHistory.class, ProtocolHandler.class})
 public final class SiteGraphs implements UsageHistory, ProtocolHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(SiteGraphs.class);
     private static final String PROTOCOL = "graphs/1";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ALL_HOSTS_TIMEOUT = Duration.ofSeconds(20);
@@ -75,15 +78,21 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
     }
 
     /**
-     * Returns the graph of a host.
+     * Returns a host's own graph or, if it does not send a valid one, what this host has recorded from its reports.
      *
-     * @throws RefusedException {@code HOST_UNKNOWN} or {@code PEER_UNREACHABLE}
+     * @throws RefusedException {@code HOST_UNKNOWN}, or see {@link Recorder#graph}
      */
     Graph ofHost(HostId host, Range range) throws IOException {
-        if (group.view().member(host).isEmpty() && !host.equals(group.view().self())) {
+        if (!recorder.hosts().contains(host)) {
             throw new RefusedException(Refusal.HOST_UNKNOWN, "No linked host has the id " + host.value());
         }
-        return ask(host, Operation.GRAPH, new Query(SubjectKind.HOST, host.value(), range), Graph.class);
+        try {
+            return ask(host, Operation.GRAPH, new Query(SubjectKind.HOST, host.value(), range), Graph.class)
+                    .asOwnGraphOf(host, group.view().name(host), range);
+        } catch (IOException e) { // even a refusal is not passed on, because a worker could choose its status and fix
+            LOG.debug("{} did not send its graph, so its reports are shown instead", host, e);
+            return recorder.graph(SubjectKind.HOST, host.value(), range);
+        }
     }
 
     /**
@@ -106,15 +115,20 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
         List<String> missing = new ArrayList<>();
         for (Member member : members) {
             Graph graph = graphs.get(member.id());
+            String name = member.facts().name();
             if (graph == null) {
-                missing.add("Host " + member.facts().name() + " did not report its usage");
-            } else {
-                rows.addAll(UsageRows.of(SubjectKind.HOST, member.facts().name(), graph.series()));
+                missing.add("Host " + name + " did not report its usage");
+                continue;
             }
+            if (graph.approximate()) {
+                missing.add("Host " + name + " did not respond, so its figures are from its earlier status reports");
+            }
+            rows.addAll(UsageRows.of(SubjectKind.HOST, name, graph.series()));
         }
         try {
-            rows.addAll(
-                    ask(voter(), Operation.CLUSTER_USAGE, range, Report.class).items());
+            Report cluster = ask(voter(), Operation.CLUSTER_USAGE, range, Report.class);
+            rows.addAll(cluster.items());
+            missing.addAll(cluster.missing());
         } catch (RefusedException e) {
             missing.add("The applications and volumes are missing: " + e.detail());
         }
@@ -177,14 +191,20 @@ public final class SiteGraphs implements UsageHistory, ProtocolHandler {
         };
     }
 
+    /** Lists only what is recorded, so that the store's limits also bound the response. */
     private Report clusterUsage(Range range) throws IOException {
         List<Row> rows = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
         for (SubjectKind kind : List.of(SubjectKind.APPLICATION, SubjectKind.VOLUME)) {
-            for (String id : recorder.existing(kind)) {
-                rows.addAll(UsageRows.of(kind, id, recorder.series(new Subject(kind, id), range)));
+            for (Subject subject : recorder.recorded(kind)) {
+                rows.addAll(UsageRows.of(kind, subject.id(), recorder.series(subject, range)));
+            }
+            int existing = recorder.existing(kind).size();
+            if (existing > kind.limit()) {
+                missing.add("Only %d of the %d %ss are recorded".formatted(kind.limit(), existing, kind.label()));
             }
         }
-        return new Report(rows, List.of());
+        return new Report(rows, missing);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package org.bowline.graphs.source;
 
-import java.util.Objects;
+import org.bowline.api.UntrustedText;
 
 /**
  * What a running pod used at the last measurement.
@@ -11,8 +11,8 @@ import java.util.Objects;
  */
 public record PodUsage(String namespace, String name, String hostName, double cpuCores, long memoryBytes) {
     public PodUsage { // the value may come from another host
-        Objects.requireNonNull(namespace);
-        Objects.requireNonNull(name);
-        Objects.requireNonNull(hostName);
+        namespace = UntrustedText.wellFormed(namespace);
+        name = UntrustedText.wellFormed(name);
+        hostName = UntrustedText.wellFormed(hostName);
     }
 }

@@ -5,8 +5,7 @@ import java.util.Locale;
 
 /** A kind of thing that has graphs. */
 public enum SubjectKind {
-    /** Each host records only itself. */
-    HOST(1),
+    HOST(100),
     APPLICATION(200),
     VOLUME(500);
 

@@ -202,6 +202,21 @@ class GraphStoreTest {
     }
 
     @Test
+    void aTruncatedFileKeepsTheGraphsBeforeTheDamage() throws IOException {
+        nextMinute(applications(0, 10));
+        store.close();
+        byte[] intact = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(intact, intact.length / 2));
+
+        store = new GraphStore(file, () -> now);
+
+        assertThat(store.subjects(SubjectKind.APPLICATION))
+                .hasSizeBetween(1, 9)
+                .allSatisfy(kept -> assertThat(graph(kept, Metric.MEMORY, Range.HOUR))
+                        .isEqualTo(kept.id().replaceAll("\\D", "")));
+    }
+
+    @Test
     void recordingContinuesWhileTheFileCannotBeWritten() throws IOException {
         sizes(1);
         byte[] saved = Files.readAllBytes(file);
@@ -262,12 +277,12 @@ class GraphStoreTest {
 
     /** Checks the figure in docs/limits.md. Compression is ignored, because it is not guaranteed. */
     @Test
-    void aFullStoreFitsIn11MiB() {
+    void aFullStoreFitsIn15MiB() {
         int entryOverhead = 1024; // bytes; two ZIP headers with the longest name
         long bytes = Arrays.stream(SubjectKind.values())
                 .mapToLong(kind -> (long) kind.limit() * (Database.size(kind) + entryOverhead))
                 .sum();
 
-        assertThat(bytes).isLessThan(11 << 20);
+        assertThat(bytes).isLessThan(15 << 20);
     }
 }
