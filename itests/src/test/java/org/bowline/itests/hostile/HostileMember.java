@@ -22,7 +22,7 @@ import org.bowline.testkit.Fuzz;
  * are truncated, and the last few channels are left open.
  */
 final class HostileMember implements AutoCloseable {
-    private static final int OPEN_CHANNELS = 7; // open channels per protocol; an agent serves 64 in total
+    private static final int OPEN_CHANNELS = 5; // open channels per protocol; an agent serves 64 in total
     private static final int PAUSE_MS = 50; // maximum pause; without it, handshakes would use all the CPU
 
     private final SSLContext context;
@@ -120,6 +120,11 @@ final class HostileMember implements AutoCloseable {
         valid.put("cluster/1", new byte[][] {framed("SECRET \"edge\"")});
         valid.put("node/1", new byte[][] {framed("LOGS {\"driver\":\"process\",\"lines\":5,\"after\":\"\"}")});
         valid.put("update/1", new byte[][] {framed("INVENTORY {}")});
+        valid.put("site-status/1", new byte[][] {framed("SUMMARIES \"\"")});
+        valid.put("graphs/1", new byte[][] {
+            framed("GRAPH {\"kind\":\"HOST\",\"name\":\"" + id + "\",\"range\":\"MONTH\"}"),
+            framed("CLUSTER_USAGE \"MONTH\"")
+        });
         return valid;
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.bowline.api.UntrustedText;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -26,7 +27,7 @@ public interface UsageHistory {
     record Report(List<Row> items, List<String> missing) {
         public Report {
             items = List.copyOf(items);
-            missing = List.copyOf(missing);
+            missing = missing.stream().map(UntrustedText::wellFormed).toList();
         }
     }
 
@@ -46,9 +47,9 @@ public interface UsageHistory {
             @Nullable Double average,
             @Nullable Double peak) {
         public Row { // the value may come from another host
-            Objects.requireNonNull(kind);
-            Objects.requireNonNull(name);
-            Objects.requireNonNull(metric);
+            kind = UntrustedText.wellFormed(kind);
+            name = UntrustedText.wellFormed(name);
+            metric = UntrustedText.wellFormed(metric);
             Objects.requireNonNull(unit);
         }
     }

@@ -3,6 +3,7 @@ package org.bowline.spi.monitoring;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Objects;
+import org.bowline.api.UntrustedText;
 
 /**
  * The state of one area of the site: a tile on the Overview, and a row of {@code bowline status}.
@@ -19,9 +20,9 @@ public record AreaSummary(Area area, State state, String figure, String label, S
     public AreaSummary {
         Objects.requireNonNull(area, "area");
         Objects.requireNonNull(state, "state");
-        Objects.requireNonNull(figure, "figure");
-        Objects.requireNonNull(label, "label");
-        Objects.requireNonNull(detail, "detail");
+        figure = UntrustedText.wellFormed(Objects.requireNonNull(figure, "figure"));
+        label = UntrustedText.wellFormed(Objects.requireNonNull(label, "label"));
+        detail = UntrustedText.wellFormed(Objects.requireNonNull(detail, "detail"));
     }
 
     /** Returns the summary of an area whose state cannot be determined. */

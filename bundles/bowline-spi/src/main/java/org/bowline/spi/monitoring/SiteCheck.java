@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Reason;
+import org.bowline.api.UntrustedText;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -47,10 +48,10 @@ public interface SiteCheck {
     record Finding(String subject, Reason reason, String page, boolean outage, boolean alert, String action) {
         /** Rejects missing values, because a finding can come from another host. */
         public Finding {
-            Objects.requireNonNull(subject, "subject");
+            subject = UntrustedText.wellFormed(Objects.requireNonNull(subject, "subject"));
             Objects.requireNonNull(reason, "reason");
-            Objects.requireNonNull(action, "action");
-            if (!page.matches("/(?![/\\\\])\\S*+")) {
+            action = UntrustedText.wellFormed(Objects.requireNonNull(action, "action"));
+            if (!UntrustedText.isWellFormed(page) || !page.matches("/(?![/\\\\])\\S*+")) {
                 throw new IllegalArgumentException("not a path in the Local UI: " + page);
             }
         }
