@@ -1,4 +1,5 @@
 import {
+  Bar,
   Button,
   bytes,
   Choice,
@@ -38,6 +39,14 @@ export function Progress({ attempt }: { attempt: BackupAttempt }) {
   }
   if (state === 'written') {
     return <Notice kind="good">{bytes(attempt.bytes)} were sent. The file is in your browser’s downloads.</Notice>;
+  }
+  if (attempt.totalBytes) {
+    return (
+      <div>
+        <Loading text={`Writing the backup: ${bytes(attempt.bytes)} of about ${bytes(attempt.totalBytes)}`} />
+        <Bar percent={Math.floor((100 * attempt.bytes) / attempt.totalBytes)} label="Progress of the backup" />
+      </div>
+    );
   }
   if (state === 'writing') return <Loading text={`Writing the backup: ${bytes(attempt.bytes)} so far`} />;
   return <Loading text={site ? 'Taking and collecting a snapshot of each volume' : 'Preparing the backup'} />;

@@ -85,7 +85,7 @@ function Facts({ status }: { status: BackupStatus }) {
           ? `${describeInterval(schedule.intervalHours)} to ${schedule.directory} on ${schedule.host}, keeping ${schedule.keep}`
           : 'None'}
       </dd>
-      {destination && (
+      {(destination || time) && (
         <>
           <dt>Last scheduled backup</dt>
           <dd>

@@ -2,19 +2,28 @@ package org.bowline.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The progress of one backup on this host. Its final size is not known in advance.
+ * The progress of one backup on this host.
  *
  * @param id unique, also after a restart
  * @param site false for a host backup
  * @param scheduled false if a user requested the backup
  * @param bytes how much has been written
+ * @param totalBytes the estimated size while the backup is being written; empty if it is unknown or has been exceeded
  * @param failure why the backup has failed; otherwise empty
  * @param gaps what is missing or outdated in a backup that has been written
  */
 public record BackupAttempt(
-        String id, boolean site, boolean scheduled, State state, long bytes, String failure, List<String> gaps) {
+        String id,
+        boolean site,
+        boolean scheduled,
+        State state,
+        long bytes,
+        Optional<Long> totalBytes,
+        String failure,
+        List<String> gaps) {
     /** The steps of a backup, in their order. */
     public enum State {
         /** Nothing has been written yet. A site backup takes and fetches the snapshots of the volumes. */

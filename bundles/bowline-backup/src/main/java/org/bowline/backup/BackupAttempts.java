@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import org.bowline.api.RefusedException;
 import org.bowline.backup.BackupAttempt.State;
 import org.jspecify.annotations.Nullable;
@@ -25,30 +27,44 @@ final class BackupAttempts {
     }
 
     private final List<Tracked> attempts = new CopyOnWriteArrayList<>();
+    private final ToLongFunction<BackupScope> sizes;
 
-    private static final class Tracked extends FilterOutputStream {
+    /** @param sizes estimates the bytes of a backup that has been prepared; must not block */
+    BackupAttempts(ToLongFunction<BackupScope> sizes) {
+        this.sizes = sizes;
+    }
+
+    private final class Tracked extends FilterOutputStream {
         private final String id = UUID.randomUUID().toString();
-        private final boolean site;
+        private final BackupScope scope;
         private final boolean scheduled;
         private final AtomicLong bytes = new AtomicLong();
+        private volatile long estimate; // bytes
         private volatile List<String> gaps = List.of();
         private volatile @Nullable String failure; // null while running, and empty after success
 
-        Tracked(OutputStream out, boolean site, boolean scheduled) {
+        Tracked(OutputStream out, BackupScope scope, boolean scheduled) {
             super(out);
-            this.site = site;
+            this.scope = scope;
             this.scheduled = scheduled;
         }
 
         @Override
         public void write(int value) throws IOException {
             out.write(value);
-            bytes.incrementAndGet();
+            count(1);
         }
 
         @Override
         public void write(byte[] buffer, int offset, int length) throws IOException {
             out.write(buffer, offset, length);
+            count(length);
+        }
+
+        private void count(int length) {
+            if (bytes.get() == 0) {
+                estimate = sizes.applyAsLong(scope);
+            }
             bytes.addAndGet(length);
         }
 
@@ -57,16 +73,17 @@ final class BackupAttempts {
             long written = bytes.get();
             if (outcome == null) {
                 State state = written == 0 ? State.PREPARING : State.WRITING;
-                return new BackupAttempt(id, site, scheduled, state, written, "", List.of());
+                Optional<Long> total = Optional.of(estimate).filter(size -> size > written);
+                return new BackupAttempt(id, scope.isSite(), scheduled, state, written, total, "", List.of());
             }
             State state = outcome.isEmpty() ? State.WRITTEN : State.FAILED;
-            return new BackupAttempt(id, site, scheduled, state, written, outcome, gaps);
+            return new BackupAttempt(id, scope.isSite(), scheduled, state, written, Optional.empty(), outcome, gaps);
         }
     }
 
     /** Runs a writer on the calling thread, and returns its result. Does not close the stream. */
     List<String> track(BackupScope scope, boolean scheduled, OutputStream out, Writer writer) throws IOException {
-        Tracked attempt = new Tracked(out, scope.isSite(), scheduled);
+        Tracked attempt = new Tracked(out, scope, scheduled);
         attempts.add(0, attempt);
         String failure = "An internal error occurred. See the agent's log";
         try {

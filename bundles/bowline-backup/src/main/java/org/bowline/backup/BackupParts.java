@@ -148,6 +148,14 @@ final class BackupParts {
                 .toList();
     }
 
+    /** Returns the sum of the parts' {@link BackupPart#estimateSize}. */
+    long estimateSize(BackupScope scope) {
+        return registered().stream()
+                .filter(part -> scope.includes(part.kind()))
+                .mapToLong(BackupPart::estimateSize)
+                .sum();
+    }
+
     /** Like {@link #toRestore}, but refuses if a {@code SITE} part would not be checked by its module. */
     List<BackupPart> toVerify(BackupManifest manifest, boolean wholeSite) throws RefusedException {
         List<BackupPart> parts = toRestore(manifest, wholeSite);

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param publicKeys the keys that backups are encrypted for
  * @param schedule the current values, which are the defaults if there is no schedule
  * @param destination {@code HOST:DIRECTORY}; empty if there is no schedule
- * @param time when the last scheduled backup to that destination began
+ * @param time when the last scheduled backup began; it was written to the destination, if there still is one
  * @param file the name of that backup
  * @param verified when that backup was read back completely
  * @param problem what is wrong with the schedule; empty if nothing is

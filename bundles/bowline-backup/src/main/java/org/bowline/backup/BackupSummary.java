@@ -21,8 +21,10 @@ final class BackupSummary {
         String figure =
                 newest.map(time -> age(Duration.between(time, now).abs())).orElse("None");
         if (schedule.destination().isEmpty()) {
-            String detail =
-                    newest.isPresent() ? "The last backup was made by hand" : "The site has never been backed up";
+            String origin = newest.equals(schedule.manual())
+                    ? "The last backup was made by hand"
+                    : "The schedule is turned off";
+            String detail = newest.isPresent() ? origin : "No backup of the site is recorded";
             return new AreaSummary(Area.BACKUPS, State.NONE, figure, "Not scheduled", detail);
         }
         if (schedule.problem().isEmpty() && schedule.time().isEmpty()) {

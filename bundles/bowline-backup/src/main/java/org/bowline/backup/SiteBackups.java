@@ -64,7 +64,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
     /** @param writer the host that had the destination's host name, so that the schedule can follow it */
-    private record Last(
+    record Last(
             String destination,
             @Nullable HostId writer,
             @Nullable Instant time,
@@ -73,6 +73,10 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             String failure) {
         Last by(HostId host) {
             return new Last(destination, host, time, file, verified, failure);
+        }
+
+        Last withoutSchedule() {
+            return new Last("", null, time, file, verified, "");
         }
 
         Last failed(String reason) {
@@ -90,7 +94,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private final SiteRestoreLog restores;
     private final Slice<Last> slice;
     private final Slice<Manual> manual;
-    private final BackupAttempts attempts = new BackupAttempts();
+    private final BackupAttempts attempts;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-backup", this::round);
     private final Subscription watch;
     private volatile boolean closed;
@@ -114,6 +118,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         this.group = group;
         this.host = host;
         this.restores = restores;
+        attempts = new BackupAttempts(backups.parts::estimateSize);
         slice = group.slice("site-backup", Last.class);
         manual = group.slice("site-backup-manual", Manual.class);
         watch = settings.watch(loop::wake);
@@ -206,6 +211,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         String destination = values.directory().isEmpty() ? "" : values.host() + ":" + values.directory();
         return slice.get(KEY)
                 .map(Entry::value)
+                .map(last -> destination.isEmpty() ? last.withoutSchedule() : last)
                 .filter(last -> last.destination().equals(destination))
                 .orElse(new Last(destination, null, null, "", null, ""));
     }

@@ -10,7 +10,8 @@ import org.bowline.backup.BackupAttempt.State;
 import org.junit.jupiter.api.Test;
 
 class BackupAttemptsTest {
-    private final BackupAttempts attempts = new BackupAttempts();
+    private long estimate;
+    private final BackupAttempts attempts = new BackupAttempts(scope -> estimate);
     private final ByteArrayOutputStream file = new ByteArrayOutputStream();
 
     private void assertNewest(State state, long bytes) {
@@ -32,6 +33,19 @@ class BackupAttemptsTest {
         assertNewest(State.WRITTEN, 11);
         assertThat(attempts.list().get(0).gaps()).containsExactly("shop/data is missing");
         assertThat(file.size()).isEqualTo(11);
+    }
+
+    @Test
+    void theTotalIsKnownFromTheFirstByteUntilItIsExceeded() throws IOException {
+        attempts.track(BackupScope.SITE, false, file, out -> {
+            estimate = 100; // the volumes have been prepared
+            assertThat(attempts.list().get(0).totalBytes()).isEmpty();
+            out.write(new byte[10]);
+            assertThat(attempts.list().get(0).totalBytes()).contains(100L);
+            out.write(new byte[91]);
+            assertThat(attempts.list().get(0).totalBytes()).isEmpty();
+            return List.of();
+        });
     }
 
     @Test

@@ -11,13 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.group.Commit;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.settings.Settings;
+import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.LoopbackNetwork;
 import org.bowline.testkit.MemoryGroup;
@@ -66,6 +71,11 @@ class BackupScheduleTest {
         settings.change(BackupSettings.PID, Map.of(field, List.of(value)), Settings.ANY_REVISION, Actor.SYSTEM);
     }
 
+    private void syncContent() {
+        HostRow.Cell synced = new HostRow.Cell("synced", 100, "", "");
+        site.pairing = CommandRunner.pairingWith(machine.identity.id(), "edge-1", synced);
+    }
+
     @Test
     void followsItsHostToAnotherName() throws IOException {
         site.close();
@@ -85,8 +95,7 @@ class BackupScheduleTest {
 
     @Test
     void verifiesEachBackupWithoutTheUsersKey(@TempDir Path disk) throws IOException {
-        HostRow.Cell synced = new HostRow.Cell("synced", 100, "", "");
-        site.pairing = CommandRunner.pairingWith(machine.identity.id(), "edge-1", synced);
+        syncContent();
 
         String file = site.writeVerified(new BackupDirectory(disk, "series"), BackupSettings.Values.read(settings))
                 .name();
@@ -160,5 +169,92 @@ class BackupScheduleTest {
             assertThat(attempt.state()).isEqualTo(BackupAttempt.State.FAILED);
             assertThat(attempt.failure()).contains("content");
         });
+    }
+
+    @Test
+    void aScheduleThatIsTurnedOffStillShowsItsLastBackup() throws IOException {
+        set("directory", "");
+        Instant time = Instant.now().minus(Duration.ofHours(3));
+        SiteBackups.Last last = new SiteBackups.Last("edge-1:/mnt/usb", null, time, "site-1", time, "The disk is full");
+        machine.group.commit(Commit.of(
+                Actor.SYSTEM,
+                machine.group.slice("site-backup", SiteBackups.Last.class).put("last", last)));
+
+        assertThat(site.status().time()).contains(time);
+        assertThat(site.status().problem()).isEmpty();
+        assertThat(site.summary().orElseThrow())
+                .extracting(AreaSummary::state, AreaSummary::figure, AreaSummary::detail)
+                .containsExactly(AreaSummary.State.NONE, "3 h ago", "The schedule is turned off");
+    }
+
+    /** A part of the site that can be unavailable. */
+    private record Volumes(boolean available) implements BackupPart {
+        @Override
+        public String directory() {
+            return "volumes";
+        }
+
+        @Override
+        public boolean includes(String path) {
+            return true;
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SITE;
+        }
+
+        @Override
+        public void prepareBackup() throws IOException {
+            if (!available) {
+                throw new RefusedException(Refusal.NOT_FOUND, "shop/data is unavailable");
+            }
+        }
+
+        @Override
+        public List<String> prepareIncompleteBackup() {
+            return List.of("shop/data is not in the backup.");
+        }
+
+        @Override
+        public long estimateSize() {
+            return 5000;
+        }
+    }
+
+    @Test
+    void aCompleteSiteBackupOnRequestIsRecordedInTheGroup() throws IOException {
+        syncContent();
+        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+        site.write(BackupScope.SITE, OutputStream.nullOutputStream(), Actor.SYSTEM);
+
+        site.close();
+        site = new SiteBackups(machine.backups, settings, machine.group, machine.host, machine.restores());
+        assertThat(site.status().manual().orElseThrow()).isBetween(start, Instant.now());
+    }
+
+    @Test
+    void aHostBackupOrAFailedOrIncompleteOneIsNotRecorded() throws IOException {
+        syncContent();
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        site.write(BackupScope.CONTENT, OutputStream.nullOutputStream(), Actor.SYSTEM);
+        assertThatThrownBy(() -> site.write(BackupScope.SITE, closed, Actor.SYSTEM))
+                .hasMessageContaining("closed");
+        machine.backups.parts.add(new Volumes(false));
+        assertThat(site.write(BackupScope.AVAILABLE_SITE, OutputStream.nullOutputStream(), Actor.SYSTEM))
+                .hasSize(1);
+
+        assertThat(site.status().manual()).isEmpty();
+    }
+
+    @Test
+    void theTotalCountsOnlyThePartsInTheBackup() {
+        machine.backups.parts.add(new Volumes(true));
+
+        assertThat(machine.backups.parts.estimateSize(BackupScope.SITE)).isEqualTo(5000);
+        assertThat(machine.backups.parts.estimateSize(BackupScope.CONTENT)).isZero();
     }
 }

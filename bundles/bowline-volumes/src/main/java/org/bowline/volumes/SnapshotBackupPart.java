@@ -68,8 +68,11 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
     private static final int IMPORT_BATCH = 100; // snapshots in one log entry
 
-    /** @param checked the snapshots that were found to be well formed */
-    private record Prepared(BackupSelection selection, List<Snapshot> checked) {}
+    /**
+     * @param checked the snapshots that were found to be well formed
+     * @param bytes the estimated size of their chunks
+     */
+    private record Prepared(BackupSelection selection, List<Snapshot> checked, long bytes) {}
 
     private final Group group;
     private final SnapshotCatalog catalog;
@@ -133,7 +136,7 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
         for (Snapshot snapshot : snapshots) {
             fetchAndCheck(snapshot);
         }
-        prepared = new Prepared(selection, snapshots);
+        prepared = new Prepared(selection, snapshots, sizeOf(snapshots));
     }
 
     @Override
@@ -154,8 +157,29 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
                 selection.reject(snapshot, SnapshotRefusals.detail(e)).ifPresent(pending::add);
             }
         }
-        prepared = new Prepared(selection, checked);
+        prepared = new Prepared(selection, checked, sizeOf(checked));
         return selection.gaps();
+    }
+
+    /**
+     * The exact size would need every chunk to be read. The chunks are compressed, so they take about as much space as
+     * the files at most, and they are all in this host's store.
+     */
+    private long sizeOf(List<Snapshot> snapshots) throws IOException {
+        if (snapshots.isEmpty()) {
+            return 0;
+        }
+        double files = snapshots.stream() // a hostile host's figures would overflow a long
+                .mapToDouble(snapshot -> Math.max(0, snapshot.contents().bytes()))
+                .sum();
+        long stored = local.use(store -> store.space().used());
+        return Math.min((long) files, stored);
+    }
+
+    @Override
+    public long estimateSize() {
+        Prepared backup = prepared;
+        return backup == null ? 0 : backup.bytes();
     }
 
     private List<Snapshot> select(BackupSelection selection) throws RefusedException {

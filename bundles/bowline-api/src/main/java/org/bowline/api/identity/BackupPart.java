@@ -111,6 +111,16 @@ public interface BackupPart {
         return List.of();
     }
 
+    /**
+     * Returns about how many bytes {@link #write} will add, for the progress of a backup. Called once the backup has
+     * been prepared, and must not block. A part with only a few small files need not count them.
+     *
+     * @since 1.8
+     */
+    default long estimateSize() {
+        return 0;
+    }
+
     /** Adds this part to a backup. By default, it adds all files that {@link #includes} accepts. */
     default void write(Path directory, Archive archive) throws IOException {
         archive.copy("");

@@ -154,7 +154,10 @@ public final class BackupCommands {
             for (BackupAttempt attempt : status.attempts()) {
                 if (attempt.state() == BackupAttempt.State.PREPARING
                         || attempt.state() == BackupAttempt.State.WRITING) {
-                    out.line("In progress: %s written", CommandOutput.size(attempt.bytes()));
+                    String total = attempt.totalBytes()
+                            .map(bytes -> " of about " + CommandOutput.size(bytes))
+                            .orElse("");
+                    out.line("In progress: %s%s written", CommandOutput.size(attempt.bytes()), total);
                 }
             }
             List<SiteCheck.Finding> problems = Stream.of(

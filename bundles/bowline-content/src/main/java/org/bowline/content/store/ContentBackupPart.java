@@ -60,6 +60,13 @@ public final class ContentBackupPart implements BackupPart {
         return !path.startsWith("refs/");
     }
 
+    @Override
+    public long estimateSize() {
+        return store.chunks().index().liveBytes().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
     /**
      * Adds the content to the backup. An item is included only if it is complete when the backup starts and remains so
      * until its chunks have been copied.

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.bowline.api.identity.HostId;
+import org.bowline.content.chunk.Chunk;
+import org.bowline.content.chunk.Digests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,14 @@ class ContentBackupPartTest {
         assertThat(Stream.of("chunks/ab/ab12", "objects/ab12", "refs/ab12", "tmp/ab12", "packs/ab12.pack")
                         .filter(part::includes))
                 .containsExactly("chunks/ab/ab12", "objects/ab12", "refs/ab12");
+    }
+
+    @Test
+    void estimatesItsSizeFromTheChunks() throws IOException {
+        byte[] bytes = new byte[5000];
+        source.chunks().move(new Chunk(Digests.digest(bytes, 0, bytes.length), bytes.length), bytes);
+
+        assertThat(part.estimateSize()).isEqualTo(5000);
     }
 
     @Test

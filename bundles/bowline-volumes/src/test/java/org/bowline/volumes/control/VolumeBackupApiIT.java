@@ -55,6 +55,7 @@ class VolumeBackupApiIT extends VolumeScenario {
         SnapshotBackupPart part = backupPart();
         assertThat(part.prepareIncompleteBackup()).isEmpty();
         Snapshot last = a.catalog.index().newest(original).orElseThrow();
+        assertThat(part.estimateSize()).isPositive().isEqualTo(last.contents().bytes());
         await().until(() -> a.catalog.copies().of(last).contains(a.id));
         Source late = createVolume("late");
         powerOff(b);
