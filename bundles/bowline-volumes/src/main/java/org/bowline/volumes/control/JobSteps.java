@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.base.operation.Outcome;
@@ -199,7 +200,7 @@ public final class JobSteps implements StepAction<Job> {
         }
         requireNewVolumes(job);
         attempt.check();
-        snapshotter.record(initial, run.id(), Trigger.TRANSFER);
+        snapshotter.record(initial, firstSnapshot(run), Trigger.TRANSFER);
         return Outcome.next(job.in(Phase.SWITCHING)).along(binder.switchTo(job));
     }
 
@@ -258,11 +259,13 @@ public final class JobSteps implements StepAction<Job> {
 
     private Outcome<Job> revert(Run<Job> run, StepAttempt attempt) throws IOException {
         // The new volumes are never used, and the old ones are about to change again.
-        Set<String> obsolete = Set.of(run.id(), lastSnapshot(run));
+        Set<String> obsolete = Set.of(firstSnapshot(run), lastSnapshot(run));
+        Predicate<Snapshot> isObsolete = one -> obsolete.contains(one.name())
+                && one.source().matches(run.state().namespace());
         // After a takeover, the lost part of the log may have switched, which makes these the newest copies.
         boolean keep = jobs.precedesTakeover(run.state());
         catalog.edit(edit -> {
-            for (Snapshot snapshot : catalog.index().find(one -> obsolete.contains(one.name()))) {
+            for (Snapshot snapshot : catalog.index().find(isObsolete)) {
                 if (keep) {
                     edit.demote(snapshot);
                 } else {
@@ -370,7 +373,12 @@ public final class JobSteps implements StepAction<Job> {
 
     /** Returns the name of the snapshot that a move takes once the pods have stopped. */
     private static String lastSnapshot(Run<Job> run) {
-        return run.id() + "-last";
+        return Snapshot.nameFor(run.since(), run.id() + "-last");
+    }
+
+    /** Returns the name of the new volumes' first snapshot. */
+    private static String firstSnapshot(Run<Job> run) {
+        return Snapshot.nameFor(run.since(), run.id());
     }
 
     private Snapshot named(Source volume, String name) throws RefusedException {

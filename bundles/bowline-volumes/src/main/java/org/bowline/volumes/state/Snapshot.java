@@ -1,17 +1,18 @@
 package org.bowline.volumes.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.security.SecureRandom;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.hash.Sha256;
 import org.bowline.volumes.api.Origin;
 import org.bowline.volumes.keys.KeyId;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,13 @@ public record Snapshot(
      * is free, because it lists a snapshot only once it has been taken.
      */
     public static String newName(Instant now) {
-        return TIME.format(now) + "-" + HexFormat.of().toHexDigits(new SecureRandom().nextLong(), 5);
+        return nameFor(now, UUID.randomUUID().toString());
+    }
+
+    /** Like {@link #newName}, but a repeated step of an operation gets the same name from the same arguments. */
+    public static String nameFor(Instant time, String id) {
+        return TIME.format(time) + "-"
+                + Sha256.hex(id.getBytes(StandardCharsets.UTF_8)).substring(0, 5);
     }
 
     /** Why a snapshot was taken, which determines its {@link SnapshotRetention}. */

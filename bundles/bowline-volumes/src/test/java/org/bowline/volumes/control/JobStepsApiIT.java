@@ -95,6 +95,9 @@ class JobStepsApiIT extends VolumeScenario {
         assertThat(rows(original)).hasContent("second");
         assertThat(persistentVolume(volume).getSpec().getLocal().getPath()).contains(volume.volume());
         assertThat(a.catalog.index().ofVolume(volume.volume())).hasSize(1);
+        assertThat(a.catalog.index().all())
+                .extracting(Snapshot::name)
+                .allMatch(name -> name.matches("earlier|\\d{8}-\\d{6}-\\p{XDigit}{5}"));
         assertThat(claim().require().getMetadata().getAnnotations())
                 .doesNotContainKey("volume.kubernetes.io/selected-node");
         assertThat(a.audit.events()).extracting(AuditEvent::outcome).containsExactly(AuditEvent.Outcome.DONE);
