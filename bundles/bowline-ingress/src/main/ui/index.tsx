@@ -30,6 +30,7 @@ const SOURCES: Record<Host['certificate'], string> = {
   'site-ca': 'From the site’s CA',
   installed: 'Installed',
   application: 'From the application',
+  pending: 'Being issued',
   none: 'None',
 };
 
@@ -70,14 +71,12 @@ function Names() {
 }
 
 function Details({ status, reload }: { status: IngressStatus; reload: () => Promise<unknown> }) {
-  const { enabled, domain, addresses, nameServers, problems, hosts, certificates } = status;
-  // Traefik starts, and gets its certificates, during the installation that first needs it.
-  const [applications] = usePolled<{ items: { health: string }[] }>('/applications');
-  const changing = applications?.items.some((one) => one.health === 'pending') ?? false;
+  const { enabled, domain, addresses, nameServers, starting, problems, hosts, certificates } = status;
   return (
     <>
+      {starting && <Notice kind="info">Traefik is starting, so the names do not open yet.</Notice>}
       {problems.map(({ detail, fix }) => (
-        <Notice key={detail} kind={changing ? 'info' : 'warn'}>
+        <Notice key={detail} kind="warn">
           {sentence(detail)} {fix}
         </Notice>
       ))}
@@ -90,7 +89,7 @@ function Details({ status, reload }: { status: IngressStatus; reload: () => Prom
       {hosts.length > 0 && (
         <Table label="Host names" columns={['Name', 'Ingress', 'Certificate', 'Expires']}>
           {hosts.map((host) => (
-            <HostRow key={host.name} host={host} address={addresses[0]} changing={changing} />
+            <HostRow key={host.name} host={host} address={addresses[0]} />
           ))}
         </Table>
       )}
@@ -105,7 +104,7 @@ function Details({ status, reload }: { status: IngressStatus; reload: () => Prom
   );
 }
 
-function HostRow({ host, address, changing }: { host: Host; address: string | undefined; changing: boolean }) {
+function HostRow({ host, address }: { host: Host; address: string | undefined }) {
   const { name, ingress, certificate, expires, atAddress } = host;
   const scheme = certificate === 'none' ? 'http' : 'https';
   return (
@@ -121,7 +120,7 @@ function HostRow({ host, address, changing }: { host: Host; address: string | un
       </th>
       <td data-label="Ingress">{ingress}</td>
       <td data-label="Certificate">
-        {certificate === 'none' && !changing ? <Chip tone="warn" text="None" /> : SOURCES[certificate]}
+        {certificate === 'none' ? <Chip tone="warn" text="None" /> : SOURCES[certificate]}
       </td>
       <td data-label="Expires">{expires && dateTime(expires)}</td>
     </tr>

@@ -60,7 +60,8 @@ public final class Ingresses implements Routes {
                 fingerprint,
                 network.ingressImage().isPresent(),
                 Stream.concat(controller.problems(routing.state()).stream(), routing.checkDefaultHost().stream())
-                        .toList());
+                        .toList(),
+                Instant.now());
     }
 
     /** Returns the certificate of the site's CA in PEM format. */

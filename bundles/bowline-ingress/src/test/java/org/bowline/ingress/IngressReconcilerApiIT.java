@@ -231,7 +231,7 @@ class IngressReconcilerApiIT implements NetworkAccess {
         Routing routing = settle();
 
         assertThat(routing.state().ingressClasses().all()).isEmpty();
-        assertThat(IngressStatus.of(routing, "", false, List.of()).problems())
+        assertThat(IngressStatus.of(routing, "", false, List.of(), now).problems())
                 .singleElement()
                 .asString()
                 .contains("bundle");

@@ -67,6 +67,9 @@ public final class IngressCommands {
         private static void printSummary(CommandOutput out, IngressStatus status) {
             status.problems()
                     .forEach(problem -> out.line("- %s", CommandOutput.sentence(problem.detail(), problem.fix())));
+            if (status.starting()) {
+                out.line("Traefik is starting.");
+            }
             out.line("Domain: %s", status.domain());
             if (!status.addresses().isEmpty()) {
                 String opens = status.hosts().stream()

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
+import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.status.KubernetesStatus.Workload;
@@ -111,7 +112,9 @@ public final class WorkloadRules {
         if (isLeaving(object, now)) {
             return true;
         }
-        if (!lost.isEmpty() || object.getMetadata().getNamespace().equals(SYSTEM)) {
+        // Traefik is created during the installation that first needs it.
+        boolean isFirstStart = object.getMetadata().getName().equals(Traefik.NAME) && isNew(object, now);
+        if (!lost.isEmpty() || (object.getMetadata().getNamespace().equals(SYSTEM) && !isFirstStart)) {
             return false;
         }
         List<Pod> pods = podsOf(object, found.selector());

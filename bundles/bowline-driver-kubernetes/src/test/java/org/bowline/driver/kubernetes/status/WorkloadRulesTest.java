@@ -88,4 +88,17 @@ class WorkloadRulesTest {
         assertThat(problems(web, pod(Duration.ofSeconds(20), "ContainerCreating", 0)))
                 .hasSize(1);
     }
+
+    @Test
+    void traefikMayStartOnlyWhileItIsNew() {
+        web.getMetadata().setNamespace("kube-system");
+        web.getMetadata().setName("traefik");
+        Pod starting = pod(Duration.ofSeconds(20), "ContainerCreating", 0);
+
+        web.getMetadata().setCreationTimestamp(NOW.toString());
+        assertThat(problems(web, starting)).isEmpty();
+
+        web.getMetadata().setCreationTimestamp(Instant.EPOCH.toString());
+        assertThat(problems(web, starting)).hasSize(1);
+    }
 }
