@@ -49,7 +49,7 @@ public final class KubernetesDetails implements ClusterDetails {
         }
     }
 
-    private static Report report(KubernetesStatus status) {
+    static Report report(KubernetesStatus status) {
         List<String> lines = new ArrayList<>(summary(status));
         lines.addAll(workloads(status));
         List<Column> columns = List.of(
