@@ -354,7 +354,7 @@ class RegistrySlowIT {
                         .errors())
                 .contains("custom settings");
         assertThat(own).hasContent("{\"debug\": true}");
-        assertThat(Shell.run(leader, "", "content:registry", "--write", "k3s").errors())
+        assertThat(Shell.run(leader, "", "content:registry", "--write", "containerd").errors())
                 .contains("system.apply is off");
     }
 }

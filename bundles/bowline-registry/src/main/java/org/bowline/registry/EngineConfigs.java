@@ -33,12 +33,7 @@ final class EngineConfigs {
 
     /** @param address the address of the registry, including the port */
     static List<Mirror> all(String address, List<CatalogItem> archives) {
-        return List.of(
-                podman(address, archives),
-                containerd(address),
-                rancher("k3s", address),
-                rancher("rke2", address),
-                docker(address));
+        return List.of(podman(address, archives), containerd(address), docker(address));
     }
 
     /** See containers-registries.conf(5). The format has no wildcard that matches all registries. */
@@ -84,19 +79,6 @@ final class EngineConfigs {
                 "The CRI registry section in /etc/containerd/config.toml must contain"
                         + " config_path = \"/etc/containerd/certs.d\"."
                         + " Registries that have no directory under that path are no longer contacted.");
-    }
-
-    private static Mirror rancher(String engine, String address) {
-        String text = """
-                mirrors:
-                  "*":
-                    endpoint: ["http://%s"]
-                """;
-        return new Mirror(
-                engine,
-                "/etc/rancher/" + engine + "/registries.yaml",
-                marked(text.formatted(address)),
-                "Restart " + engine + ". Version 1.26.15, 1.27.12, 1.28.8, 1.29.3 or later is required.");
     }
 
     private static Mirror docker(String address) {

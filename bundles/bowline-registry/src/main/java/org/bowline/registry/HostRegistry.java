@@ -139,7 +139,7 @@ public final class HostRegistry implements ImageRegistry {
                 .filter(one -> one.engine().equals(engine))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(
-                        Refusal.NOT_FOUND, "The supported engines are podman, containerd, k3s, rke2 and docker"));
+                        Refusal.NOT_FOUND, "The supported engines are podman, containerd and docker"));
         return audit.call(actor, "registry.configure", engine, () -> write(mirror), Mirror::path);
     }
 

@@ -34,7 +34,7 @@ public final class RegistryRoutes implements Routes {
                         .describedAs("Shows this host's registry and the mirror files for container engines.")
                         .returns(ImageRegistry.View.class),
                 Route.of("POST", "/registry/mirrors/{engine}", Role.ADMIN, this::write)
-                        .describedAs("Writes the mirror file for podman, containerd, k3s, rke2 or docker."
+                        .describedAs("Writes the mirror file for podman, containerd or docker."
                                 + " Requires 'bowline manage-host' or system.apply.")
                         .returns(ImageRegistry.Mirror.class));
     }

@@ -323,9 +323,9 @@ class LocalUiIT {
         b.look("images");
         b.press("Close");
         b.press("Registry");
-        b.see("/etc/rancher/k3s/registries.yaml");
-        b.unfold("/etc/rancher/k3s/registries.yaml");
-        b.see("mirrors:", "system.apply is off");
+        b.see("/etc/containerd/certs.d/_default/hosts.toml");
+        b.unfold("/etc/containerd/certs.d/_default/hosts.toml");
+        b.see("capabilities =", "system.apply is off");
         b.look("registry");
         b.press("Close");
     }

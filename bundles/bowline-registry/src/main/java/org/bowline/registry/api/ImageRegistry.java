@@ -39,7 +39,7 @@ public interface ImageRegistry {
     /**
      * The file that makes one engine pull from this registry.
      *
-     * @param engine {@code podman}, {@code containerd}, {@code k3s}, {@code rke2} or {@code docker}
+     * @param engine {@code podman}, {@code containerd} or {@code docker}
      * @param path where the engine expects the file
      * @param text the file's contents
      * @param note further instructions for the operator

@@ -24,11 +24,11 @@ public final class RegistryCommand extends DetailCommand {
 
     @Argument(
             name = "engine",
-            description = "Prints only the file for this engine: podman, containerd, k3s, rke2 or docker.",
+            description = "Prints only the file for this engine: podman, containerd or docker.",
             multiValued = true)
     @Completion(
             value = StringsCompleter.class,
-            values = {"podman", "containerd", "k3s", "rke2", "docker"})
+            values = {"podman", "containerd", "docker"})
     List<String> words;
 
     @Option(name = "--write", description = "Writes the engine's file. Requires 'bowline manage-host' or system.apply.")
@@ -49,8 +49,7 @@ public final class RegistryCommand extends DetailCommand {
             ImageRegistry.Mirror mirror = view.mirrors().stream()
                     .filter(one -> one.engine().equals(engine))
                     .findFirst()
-                    .orElseThrow(() ->
-                            new UsageException("The supported engines are podman, containerd, k3s, rke2 and docker."));
+                    .orElseThrow(() -> new UsageException("The supported engines are podman, containerd and docker."));
             if (write) {
                 print(
                         out,
