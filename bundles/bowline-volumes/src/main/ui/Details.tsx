@@ -26,7 +26,7 @@ import {
 import type { Operation, SnapshotRow, VolumeList, VolumeRoutesVolumeOperation as VolumeOperation } from 'rest';
 import { ChangeDialog, RestoreDialog, suggestion, type Started } from './Changes';
 import { Snapshots } from './Snapshots';
-import { isCurrent, isInUse, NewestCopy, pageOf, pathOf, State, type Volume } from './volume';
+import { isCurrent, isInUse, NewestCopy, pageOf, pathOf, sizeOf, State, type Volume } from './volume';
 
 /** The page of one claim: its current volume, its earlier ones, and its snapshots. `&restore` opens the restore. */
 export function Details({ claim }: { claim: string }) {
@@ -143,8 +143,6 @@ function Actions({ claim, volume, suggested, after, onRestore }: ActionsProps) {
     </>
   );
 }
-
-const sizeOf = (volume: Volume) => (typeof volume.bytes === 'number' ? bytes(volume.bytes) : 'Unknown');
 
 function Facts({ list, volume, stale, after }: { list: VolumeList; volume: Volume; stale: boolean; after: Started }) {
   const deletable = !isInUse(volume) && volume.state !== 'unknown';

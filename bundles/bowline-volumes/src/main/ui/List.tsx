@@ -16,7 +16,7 @@ import {
   withLocalTimes,
 } from 'bowline';
 import type { VolumeList } from 'rest';
-import { NewestCopy, pageOf, State, type Volume } from './volume';
+import { NewestCopy, pageOf, sizeOf, State, type Volume } from './volume';
 
 /** One row for each claim. Its earlier volumes, its snapshots and its actions are on its own page. */
 export function List() {
@@ -81,7 +81,7 @@ function Row({ volumes, stale }: { volumes: Volume[]; stale: boolean }) {
       </th>
       <td data-label="Host">{volume.hostName}</td>
       <td data-label="Size">
-        {typeof volume.bytes === 'number' ? bytes(volume.bytes) : 'Unknown'}
+        {sizeOf(volume)}
         {volume.capacity > 0 && <span class="cell-why">of {bytes(volume.capacity)}</span>}
       </td>
       <td data-label="State">

@@ -1,4 +1,4 @@
-import { ago, Chip, sentence, type Tone } from 'bowline';
+import { ago, bytes, Chip, sentence, type Tone } from 'bowline';
 import type { VolumeStatus } from 'rest';
 
 export type Volume = VolumeStatus;
@@ -23,6 +23,8 @@ export const pathOf = (claim: string) => `/volumes/${encodeURIComponent(claim.sp
 export const isCurrent = (volume: Volume) => volume.state !== 'replaced' && volume.state !== 'unrecorded';
 
 export const isInUse = (volume: Volume) => ['protected', 'degraded', 'unprotected'].includes(volume.state);
+
+export const sizeOf = (volume: Volume) => (typeof volume.bytes === 'number' ? bytes(volume.bytes) : 'Unknown');
 
 /** A state that is expected has a note, and is not shown as an alarm. */
 export function State({ volume, stale }: { volume: Volume; stale: boolean }) {

@@ -68,7 +68,7 @@ class OriginsApiIT extends ModuleFixture {
         complete(install("claims: [rows]"));
         String password = applied().get("password");
         Origin first = origin();
-        saved.add(new Volumes.SavedData(claim, "monday", Optional.of(first)));
+        saved.add(new Volumes.SavedData(claim, "monday", Optional.of(first), Instant.EPOCH));
         complete(uninstall("rows"));
 
         assertThat(install("").plan().warnings()).singleElement().asString().contains("starts empty", "monday");
@@ -134,7 +134,8 @@ class OriginsApiIT extends ModuleFixture {
         assertThat(applied()).containsEntry("password", "hunter22");
         eventually(() -> assertThat(monitor.find(shop.toString()).problems()).isEmpty());
 
-        saved.add(new Volumes.SavedData(claim, lastRun().state().request().snapshot(), Optional.of(ahead)));
+        saved.add(new Volumes.SavedData(
+                claim, lastRun().state().request().snapshot(), Optional.of(ahead), Instant.EPOCH));
         assertThat(rollback(true).plan().warnings().toString())
                 .contains("the data of version 2.0.0", "another value of password");
     }
@@ -172,7 +173,7 @@ class OriginsApiIT extends ModuleFixture {
         data.requireVolumes().setOrigin(Set.of(provision("copy", "copy").id()), first);
         assertThat(origins.inherited(uninstalled)).isEmpty();
 
-        saved.add(new Volumes.SavedData(claim, "monday", Optional.of(first)));
+        saved.add(new Volumes.SavedData(claim, "monday", Optional.of(first), Instant.EPOCH));
         assertThat(origins.inherited(uninstalled)).contains(first);
         loseSecret(first);
         files.delete(first.id());
@@ -295,7 +296,7 @@ class OriginsApiIT extends ModuleFixture {
         try (OriginController controller = controller()) {
             clusterId = "";
             controller.round();
-            saved.add(new Volumes.SavedData(claim, "backup", Optional.of(first)));
+            saved.add(new Volumes.SavedData(claim, "backup", Optional.of(first), Instant.EPOCH));
             clusterId = "cluster";
             now = Duration.ofDays(1);
             controller.round();

@@ -68,7 +68,7 @@ class RestoredDataApiIT extends ModuleFixture {
     @Test
     void restoredDataKeepsItsPasswordAfterTheClockWasSetBack() throws IOException {
         complete(upgrade("password: hunter22"));
-        saved.add(new SavedData(volumes.get(0).claim(), "last", Optional.of(origin())));
+        saved.add(new SavedData(volumes.get(0).claim(), "last", Optional.of(origin()), Instant.EPOCH));
 
         restoreFirstAt(Instant.EPOCH);
 

@@ -27,6 +27,7 @@ import org.bowline.api.content.ContentStore;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.hash.Sha256;
 import org.bowline.shell.command.Completers;
+import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
@@ -163,9 +164,9 @@ public final class ContentGetCommand extends BowlineCommand {
                         file + " is a link, a directory or a device. Only regular files can be overwritten.");
             }
         }
-        String more = existing.size() > 1 ? " and " + (existing.size() - 1) + " more" : "";
         if (!existing.isEmpty()) {
-            out.confirm(yes, "Replace " + existing.get(0) + more + "?");
+            List<String> names = existing.stream().map(Path::toString).toList();
+            out.confirm(yes, "Replace " + AreaSummary.names(names) + "?");
         }
     }
 

@@ -92,11 +92,7 @@ public interface Volumes {
      *
      * @param time when it was taken
      */
-    record SavedData(String claim, String name, Optional<Origin> origin, Instant time) {
-        public SavedData(String claim, String name, Optional<Origin> origin) {
-            this(claim, name, origin, Instant.EPOCH);
-        }
-    }
+    record SavedData(String claim, String name, Optional<Origin> origin, Instant time) {}
 
     /** Returns all snapshots, newest first. Works on any host, and does not block. */
     List<SavedData> snapshots();

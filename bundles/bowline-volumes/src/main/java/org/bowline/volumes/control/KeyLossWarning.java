@@ -2,11 +2,11 @@ package org.bowline.volumes.control;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkParticipant;
+import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.volumes.state.Copies;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.SnapshotCatalog;
@@ -20,8 +20,6 @@ import org.osgi.service.component.annotations.Reference;
  */
 @Component
 public final class KeyLossWarning implements LinkParticipant {
-    private static final int MAX_NAMED = 5; // claims
-
     private final Group group;
     private final SnapshotCatalog catalog;
 
@@ -40,11 +38,9 @@ public final class KeyLossWarning implements LinkParticipant {
         if (claims.isEmpty()) {
             return Optional.empty();
         }
-        String named = claims.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
-        String others = claims.size() > MAX_NAMED ? " and " + (claims.size() - MAX_NAMED) + " more" : "";
         return Optional.of(
-                "%s has a key for snapshots of %s%s that no other reachable host has. Without that host or a site backup, they cannot be restored"
-                        .formatted(name, named, others));
+                "%s has a key for snapshots of %s that no other reachable host has. Without that host or a site backup, they cannot be restored"
+                        .formatted(name, AreaSummary.names(claims)));
     }
 
     private static boolean isLastHolder(HostId host, Snapshot snapshot, Copies copies) {
