@@ -16,12 +16,10 @@ import org.bowline.api.pairing.HostRow;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;
 import org.bowline.spi.monitoring.AreaSummary.State;
+import org.bowline.spi.monitoring.SummaryRule;
 
 /** Summarises the hosts and the cluster, which every host knows without asking a leader. */
 final class GroupSummaries {
-    /** A condition of hosts. The label is shown alone, and the detail is followed by the hosts' names. */
-    private record HostRule(Predicate<HostRow> applies, State state, String label, String detail) {}
-
     private GroupSummaries() {}
 
     /**
@@ -30,20 +28,17 @@ final class GroupSummaries {
      */
     static AreaSummary hosts(List<HostRow> hosts, boolean updating, Set<HostId> restarting) {
         String figure = count(hosts.size(), "host");
-        for (HostRule rule : rules(hosts, updating, restarting)) {
-            List<String> affected = namesOf(hosts, rule.applies());
-            if (!affected.isEmpty()) {
-                String label = rule.label().formatted(affected.size());
-                return new AreaSummary(Area.HOSTS, rule.state(), figure, label, rule.detail() + names(affected));
-            }
-        }
-        String detail =
-                hosts.size() == 1 ? "Not linked to any host" : "Led by " + names(namesOf(hosts, HostRow::leader));
-        return new AreaSummary(Area.HOSTS, State.OK, figure, "Healthy", detail);
+        return SummaryRule.firstMatch(rules(hosts, updating, restarting), hosts, Area.HOSTS, figure)
+                .orElseGet(() -> new AreaSummary(Area.HOSTS, State.OK, figure, "Healthy", describeLeaders(hosts)));
+    }
+
+    private static String describeLeaders(List<HostRow> hosts) {
+        List<HostRow> leaders = hosts.stream().filter(HostRow::leader).toList();
+        return hosts.size() == 1 ? "Not linked to any host" : "Led by " + namesOf(leaders);
     }
 
     /** Returns the conditions, most important first. */
-    private static List<HostRule> rules(List<HostRow> hosts, boolean updating, Set<HostId> restarting) {
+    private static List<SummaryRule<HostRow>> rules(List<HostRow> hosts, boolean updating, Set<HostId> restarting) {
         String version = hosts.stream()
                 .max(Comparator.comparing(HostRow::self))
                 .map(HostRow::version)
@@ -51,22 +46,26 @@ final class GroupSummaries {
         Predicate<HostRow> isRestarting = health("unreachable").and(host -> restarting.contains(host.id()));
         Predicate<HostRow> shouldRun = isRestarting.negate();
         return List.of(
-                new HostRule(shouldRun.and(health("unreachable")), State.DOWN, "%d unreachable", "No contact with "),
-                new HostRule(
+                rule(shouldRun.and(health("unreachable")), State.DOWN, "%d unreachable", "No contact with "),
+                rule(
                         shouldRun.and(health("healthy").negate()),
                         State.WARNING,
                         "%d unhealthy",
                         "A health check fails on "),
-                new HostRule(
-                        shouldRun.and(content("not-synced")), State.WARNING, "%d not synced", "Content is missing on "),
-                new HostRule(host -> host.clock().isPresent(), State.WARNING, "Clocks differ", "The clock is off on "),
-                new HostRule(
+                rule(shouldRun.and(content("not-synced")), State.WARNING, "%d not synced", "Content is missing on "),
+                rule(host -> host.clock().isPresent(), State.WARNING, "Clocks differ", "The clock is off on "),
+                rule(
                         host -> !host.version().equals(version),
                         updating ? State.BUSY : State.WARNING,
                         "Versions differ",
                         "Another version of Bowline runs on "),
-                new HostRule(isRestarting, State.BUSY, "%d restarting", "Waiting for "),
-                new HostRule(content("syncing"), State.BUSY, "Syncing", "Content is being copied to "));
+                rule(isRestarting, State.BUSY, "%d restarting", "Waiting for "),
+                rule(content("syncing"), State.BUSY, "Syncing", "Content is being copied to "));
+    }
+
+    /** @param detail is followed by the names of the affected hosts */
+    private static SummaryRule<HostRow> rule(Predicate<HostRow> applies, State state, String label, String detail) {
+        return new SummaryRule<>(applies, state, label, affected -> detail + namesOf(affected));
     }
 
     private static Predicate<HostRow> health(String state) {
@@ -77,8 +76,8 @@ final class GroupSummaries {
         return host -> host.content().state().equals(state);
     }
 
-    private static List<String> namesOf(List<HostRow> hosts, Predicate<HostRow> condition) {
-        return hosts.stream().filter(condition).map(HostRow::name).toList();
+    private static String namesOf(List<HostRow> hosts) {
+        return names(hosts.stream().map(HostRow::name).toList());
     }
 
     static AreaSummary cluster(ClusterView view) {
