@@ -216,7 +216,8 @@ class UpdateCommandsTest {
 
         assertThat(shell.run("", "update:status", "--rollout", "r2", "--wait", "5"))
                 .matches(result -> result.code() == 0 && result.out().isEmpty());
-        assertThat(shell.run("", "update:status", "--rollout", "r1", "--wait", "5").code())
+        assertThat(shell.run("", "update:status", "--rollout", "r1", "--wait", "5")
+                        .code())
                 .isEqualTo(9);
     }
 
