@@ -173,9 +173,39 @@ public final class Fuzz {
     private byte[] message(byte[][] valid) {
         byte[] message = valid[random.nextInt(valid.length)];
         for (int changes = random.nextInt(4); changes > 0; changes--) {
-            message = random.nextInt(3) > 0 ? withOtherValue(message) : withOtherBytes(message);
+            message = random.nextInt(3) > 0 ? withOtherValueInFrame(message) : withOtherBytes(message);
         }
         return message;
+    }
+
+    /**
+     * Changes a value. In a sequence of {@linkplain #framed frames}, this also corrects the length of the changed frame,
+     * because the reader would otherwise reject it before parsing it.
+     */
+    private byte[] withOtherValueInFrame(byte[] message) {
+        List<byte[]> frames = frames(message);
+        if (frames.isEmpty()) {
+            return withOtherValue(message);
+        }
+        int changed = random.nextInt(frames.size());
+        frames.set(changed, withOtherValue(frames.get(changed)));
+        return frames.stream().map(Fuzz::framed).reduce(new byte[0], Fuzz::concat);
+    }
+
+    /** Returns the payloads if the message consists only of frames, and otherwise an empty list. */
+    private static List<byte[]> frames(byte[] message) {
+        List<byte[]> frames = new ArrayList<>();
+        ByteBuffer rest = ByteBuffer.wrap(message);
+        while (rest.hasRemaining()) {
+            int length = rest.remaining() < Integer.BYTES ? -1 : rest.getInt();
+            if (length < 0 || length > rest.remaining()) {
+                return List.of();
+            }
+            byte[] payload = new byte[length];
+            rest.get(payload);
+            frames.add(payload);
+        }
+        return frames;
     }
 
     /** Replaces one value, or duplicates a field or list element. */
