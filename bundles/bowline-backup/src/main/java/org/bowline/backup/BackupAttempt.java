@@ -1,5 +1,9 @@
 package org.bowline.backup;
 
+import org.bowline.api.operation.Operation.Status;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.Reason;
+import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
@@ -36,5 +40,30 @@ public record BackupAttempt(
         WRITTEN,
         @JsonProperty("failed")
         FAILED
+    }
+
+    /** @param changed when the backup reached its state */
+    Operation toOperation(Instant started, Instant changed) {
+        Status status = switch (state) {
+            case PREPARING, WRITING -> Status.IN_PROGRESS;
+            case WRITTEN -> Status.COMPLETED;
+            case FAILED -> Status.FAILED;
+        };
+        String percent = totalBytes.map(total -> ", about " + 100 * bytes / total + " %").orElse("");
+        String step = switch (state) {
+            case PREPARING -> "Taking snapshots of the volumes";
+            case WRITING -> "Writing the file" + percent;
+            case WRITTEN, FAILED -> "Result";
+        };
+        return new Operation(
+                id,
+                "backup",
+                "Back up the site",
+                status,
+                started,
+                status.finished() ? Optional.of(changed) : Optional.empty(),
+                List.of(new Operation.Step(Optional.empty(), step, status, changed, String.join(" ", gaps))),
+                state == State.FAILED ? Optional.of(new Reason(failure, "Check the Backups page.")) : Optional.empty(),
+                Optional.empty());
     }
 }

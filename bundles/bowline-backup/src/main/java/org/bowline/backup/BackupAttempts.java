@@ -1,5 +1,15 @@
 package org.bowline.backup;
 
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Activate;
+import org.bowline.api.operation.Operations;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.Subscription;
+import org.bowline.api.RefusalType;
+import org.bowline.api.Actor;
+import java.time.Instant;
+import org.bowline.base.event.ChangeListeners;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,8 +28,14 @@ import org.jspecify.annotations.Nullable;
  * Tracks the backups that this host writes, because a browser tells a page nothing about a download. They are kept in
  * memory only; the audit log has the history. Thread-safe.
  */
-final class BackupAttempts {
+@Component(service = {BackupAttempts.class, Operations.class})
+public final class BackupAttempts implements Operations {
     private static final int MAX_FINISHED = 5;
+    private static final RefusalType NOT_CANCELLABLE = RefusalType.of(
+            "backup-not-cancellable",
+            409,
+            "A backup is not cancelled like other operations",
+            "Stop the download or the command that started it. A scheduled backup runs to its end.");
 
     /** Writes a backup, and returns what is missing or outdated in it. */
     interface Writer {
@@ -27,7 +43,13 @@ final class BackupAttempts {
     }
 
     private final List<Tracked> attempts = new CopyOnWriteArrayList<>();
+    private final ChangeListeners listeners = new ChangeListeners();
     private final ToLongFunction<BackupScope> sizes;
+
+    @Activate
+    public BackupAttempts(@Reference Backups backups) {
+        this(backups.parts::estimateSize);
+    }
 
     /** @param sizes estimates the bytes of a backup that has been prepared; must not block */
     BackupAttempts(ToLongFunction<BackupScope> sizes) {
@@ -36,9 +58,11 @@ final class BackupAttempts {
 
     private final class Tracked extends FilterOutputStream {
         private final String id = UUID.randomUUID().toString();
+        private final Instant started = Instant.now();
         private final BackupScope scope;
         private final boolean scheduled;
         private final AtomicLong bytes = new AtomicLong();
+        private volatile Instant changed = started; // when the current step began, or the backup ended
         private volatile long estimate; // bytes
         private volatile List<String> gaps = List.of();
         private volatile @Nullable String failure; // null while running, and empty after success
@@ -64,6 +88,7 @@ final class BackupAttempts {
         private void count(int length) {
             if (bytes.get() == 0) {
                 estimate = sizes.applyAsLong(scope);
+                changed = Instant.now();
             }
             bytes.addAndGet(length);
         }
@@ -85,6 +110,7 @@ final class BackupAttempts {
     List<String> track(BackupScope scope, boolean scheduled, OutputStream out, Writer writer) throws IOException {
         Tracked attempt = new Tracked(out, scope, scheduled);
         attempts.add(0, attempt);
+        listeners.notifyListeners();
         String failure = "An internal error occurred. See the agent's log";
         try {
             List<String> gaps = writer.write(attempt);
@@ -95,17 +121,38 @@ final class BackupAttempts {
             failure = describe(e);
             throw e;
         } finally {
+            attempt.changed = Instant.now();
             attempt.failure = failure;
             attempts.removeAll(attempts.stream()
                     .filter(one -> one != attempt && one.failure != null)
                     .skip(MAX_FINISHED - 1L)
                     .toList());
+            listeners.notifyListeners();
         }
     }
 
     /** Returns all running backups and the last few finished ones, newest first. Does not block. */
     List<BackupAttempt> list() {
         return attempts.stream().map(Tracked::view).toList();
+    }
+
+    /** Lists the site backups. A host backup takes only a moment. */
+    @Override
+    public List<Operation> operations() {
+        return attempts.stream()
+                .filter(attempt -> attempt.scope.isSite())
+                .map(attempt -> attempt.view().toOperation(attempt.started, attempt.changed))
+                .toList();
+    }
+
+    @Override
+    public void cancel(String id, Actor actor) throws RefusedException {
+        throw new RefusedException(NOT_CANCELLABLE, "The backup " + id + " cannot be cancelled here");
+    }
+
+    @Override
+    public Subscription watch(Runnable changed) {
+        return listeners.watch(changed);
     }
 
     /** Returns the cause of a failure for the user. It is never empty. */

@@ -112,13 +112,14 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             @Reference Settings settings,
             @Reference Group group,
             @Reference Host host,
-            @Reference SiteRestoreLog restores) {
+            @Reference SiteRestoreLog restores,
+            @Reference BackupAttempts attempts) {
         this.backups = backups;
         this.settings = settings;
         this.group = group;
         this.host = host;
         this.restores = restores;
-        attempts = new BackupAttempts(backups.parts::estimateSize);
+        this.attempts = attempts;
         slice = group.slice("site-backup", Last.class);
         manual = group.slice("site-backup-manual", Manual.class);
         watch = settings.watch(loop::wake);

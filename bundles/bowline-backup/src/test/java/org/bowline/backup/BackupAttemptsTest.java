@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import org.bowline.api.operation.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -46,6 +47,22 @@ class BackupAttemptsTest {
             assertThat(attempts.list().get(0).totalBytes()).isEmpty();
             return List.of();
         });
+    }
+
+    @Test
+    void aSiteBackupIsAnOperationWithItsProgress() throws IOException {
+        attempts.track(BackupScope.HOST, false, file, out -> List.of());
+        attempts.track(BackupScope.SITE, true, file, out -> {
+            estimate = 200;
+            out.write(new byte[50]);
+            assertThat(attempts.operations()).singleElement().satisfies(operation -> {
+                assertThat(operation.finished()).isFalse();
+                assertThat(operation.steps().get(0).title()).contains("25 %");
+            });
+            return List.of();
+        });
+
+        assertThat(attempts.operations()).singleElement().matches(Operation::finished);
     }
 
     @Test
