@@ -66,7 +66,7 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
       {status && stale && <Notice kind="warn">The current state is unknown. This is the last known state.</Notice>}
       {status && !forming && <Problems status={status} />}
       {status && <Facts status={status} stale={stale} />}
-      {status && status.workloads.length > 0 && <Workloads workloads={status.workloads} shade={shade} />}
+      {status && status.workloads.length > 0 && <Workloads status={status} shade={shade} />}
     </Card>
   );
 }
@@ -107,12 +107,14 @@ function Facts({ status, stale }: { status: Status; stale: boolean }) {
 
 const isDown = ({ ready, desired }: Workload) => ready === 0 && desired > 0;
 
-function readiness(workload: Workload): Tone {
+/** Missing pods are only starting unless the agent reports a problem. */
+function readiness(workload: Workload, hasProblems: boolean): Tone {
   if (workload.desired === 0) return 'calm';
+  if (!hasProblems && workload.ready < workload.desired) return 'busy';
   return isDown(workload) ? 'bad' : workload.ready < workload.desired ? 'warn' : 'good';
 }
 
-function Workloads({ workloads, shade }: { workloads: Workload[]; shade: Shade }) {
+function Workloads({ status: { workloads, problems }, shade }: { status: Status; shade: Shade }) {
   const unready = (one: Workload) => Number(one.ready < one.desired);
   const sorted = workloads.slice().sort((a, b) => unready(b) - unready(a) || a.name.localeCompare(b.name));
   return (
@@ -122,7 +124,7 @@ function Workloads({ workloads, shade }: { workloads: Workload[]; shade: Shade }
           <th scope="row">{one.name}</th>
           <td data-label="Kind">{one.kind}</td>
           <td data-label="Pods">
-            <Chip tone={shade(readiness(one))} text={`${one.ready} of ${one.desired} ready`} />
+            <Chip tone={shade(readiness(one, problems.length > 0))} text={`${one.ready} of ${one.desired} ready`} />
           </td>
         </tr>
       ))}
