@@ -179,8 +179,8 @@ public final class Fuzz {
     }
 
     /**
-     * Changes a value. In a sequence of {@linkplain #framed frames}, this also corrects the length of the changed frame,
-     * because the reader would otherwise reject it before parsing it.
+     * Changes a value. In a sequence of {@linkplain #framed frames}, this also corrects the length of the changed
+     * frame, because the reader would otherwise reject it before parsing it.
      */
     private byte[] withOtherValueInFrame(byte[] message) {
         List<byte[]> frames = frames(message);

@@ -1,12 +1,12 @@
 package org.bowline.backup;
 
-import org.bowline.api.operation.Operation.Status;
-import org.bowline.api.operation.Operation;
-import org.bowline.api.Reason;
-import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.Reason;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.operation.Operation.Status;
 
 /**
  * The progress of one backup on this host.
@@ -49,7 +49,8 @@ public record BackupAttempt(
             case WRITTEN -> Status.COMPLETED;
             case FAILED -> Status.FAILED;
         };
-        String percent = totalBytes.map(total -> ", about " + 100 * bytes / total + " %").orElse("");
+        String percent =
+                totalBytes.map(total -> ", about " + 100 * bytes / total + " %").orElse("");
         String step = switch (state) {
             case PREPARING -> "Taking snapshots of the volumes";
             case WRITING -> "Writing the file" + percent;

@@ -1,28 +1,28 @@
 package org.bowline.backup;
 
-import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.Component;
-import org.osgi.service.component.annotations.Activate;
-import org.bowline.api.operation.Operations;
-import org.bowline.api.operation.Operation;
-import org.bowline.api.Subscription;
-import org.bowline.api.RefusalType;
-import org.bowline.api.Actor;
-import java.time.Instant;
-import org.bowline.base.event.ChangeListeners;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.api.Subscription;
+import org.bowline.api.operation.Operation;
+import org.bowline.api.operation.Operations;
 import org.bowline.backup.BackupAttempt.State;
+import org.bowline.base.event.ChangeListeners;
 import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /**
  * Tracks the backups that this host writes, because a browser tells a page nothing about a download. They are kept in

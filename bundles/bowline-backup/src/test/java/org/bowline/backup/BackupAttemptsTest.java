@@ -1,12 +1,12 @@
 package org.bowline.backup;
 
-import org.bowline.api.operation.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import org.bowline.api.operation.Operation;
 import org.bowline.backup.BackupAttempt.State;
 import org.junit.jupiter.api.Test;
 

@@ -38,7 +38,13 @@ class BackupCommandsTest {
         settings.put(
                 BackupSettings.PID,
                 Map.of("publicKeys", List.of(), "intervalHours", List.of("24"), "keep", List.of("7")));
-        site = new SiteBackups(machine.backups, settings, machine.group, machine.host, machine.restores(), new BackupAttempts(machine.backups));
+        site = new SiteBackups(
+                machine.backups,
+                settings,
+                machine.group,
+                machine.host,
+                machine.restores(),
+                new BackupAttempts(machine.backups));
         shell = new CommandRunner(
                 List.of(
                         BackupCommands.CreateBackup.class,

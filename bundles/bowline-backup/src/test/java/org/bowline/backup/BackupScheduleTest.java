@@ -62,7 +62,13 @@ class BackupScheduleTest {
                         "keep",
                         List.of("7")));
         long revision = machine.group.view().revision();
-        site = new SiteBackups(machine.backups, settings, machine.group, machine.host, machine.restores(), new BackupAttempts(machine.backups));
+        site = new SiteBackups(
+                machine.backups,
+                settings,
+                machine.group,
+                machine.host,
+                machine.restores(),
+                new BackupAttempts(machine.backups));
         await("the schedule has recorded its host")
                 .until(() -> machine.group.view().revision() > revision);
     }
@@ -81,7 +87,13 @@ class BackupScheduleTest {
         site.close();
         TestHost renamed = TestHost.linkable("new-1", machine.host.data());
 
-        site = new SiteBackups(machine.backups, settings, machine.group, renamed, machine.restores(), new BackupAttempts(machine.backups));
+        site = new SiteBackups(
+                machine.backups,
+                settings,
+                machine.group,
+                renamed,
+                machine.restores(),
+                new BackupAttempts(machine.backups));
 
         await().until(() -> site.status().destination(), "new-1:/mnt/usb"::equals);
     }
@@ -230,7 +242,13 @@ class BackupScheduleTest {
         site.write(BackupScope.SITE, OutputStream.nullOutputStream(), Actor.SYSTEM);
 
         site.close();
-        site = new SiteBackups(machine.backups, settings, machine.group, machine.host, machine.restores(), new BackupAttempts(machine.backups));
+        site = new SiteBackups(
+                machine.backups,
+                settings,
+                machine.group,
+                machine.host,
+                machine.restores(),
+                new BackupAttempts(machine.backups));
         assertThat(site.status().manual().orElseThrow()).isBetween(start, Instant.now());
     }
 

@@ -15,14 +15,30 @@ import org.bowline.api.update.RolloutView;
  * What the running operations are doing to hosts and nodes. The states that follow from that are not incidents.
  *
  * @param restarting the hosts that may be unreachable, because they are being rebooted or updated
+ * @param clusterIsChanging whether an operation on the cluster is in progress, and shows what each node waits for
  * @param nodes the nodes of the cluster; empty if there is none
  */
-record PlannedChanges(Set<HostId> restarting, List<ClusterView.Node> nodes) {
+record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<ClusterView.Node> nodes) {
     private static final Set<NodeState> CHANGING = EnumSet.of(
             NodeState.WAITING, NodeState.JOINING, NodeState.UPGRADING, NodeState.ROTATING, NodeState.LEAVING);
+    private static final Set<ClusterView.State> IN_PROGRESS = EnumSet.of(
+            ClusterView.State.FORMING,
+            ClusterView.State.SCALING,
+            ClusterView.State.UPGRADING,
+            ClusterView.State.ROTATING);
+
+    /** Returns the nodes without any planned change. */
+    static PlannedChanges none(Optional<ClusterView.Details> cluster) {
+        return new PlannedChanges(Set.of(), false, nodesOf(cluster));
+    }
+
+    private static List<ClusterView.Node> nodesOf(Optional<ClusterView.Details> cluster) {
+        return cluster.map(ClusterView.Details::nodes).orElse(List.of());
+    }
 
     /** A rollout marks a host as unreachable if its agent takes too long to restart, which ends the exemption. */
-    static PlannedChanges of(Set<HostId> rebooting, Optional<RolloutView> rollout, List<ClusterView.Node> nodes) {
+    static PlannedChanges of(
+            Set<HostId> rebooting, Optional<RolloutView> rollout, Optional<ClusterView.Details> cluster) {
         Set<HostId> restarting = new HashSet<>(rebooting);
         List<HostRollout> lanes = rollout.filter(one -> one.state() == RolloutView.State.RUNNING)
                 .map(RolloutView::lanes)
@@ -32,7 +48,9 @@ record PlannedChanges(Set<HostId> restarting, List<ClusterView.Node> nodes) {
                 restarting.add(lane.host());
             }
         }
-        return new PlannedChanges(restarting, nodes);
+        boolean changing =
+                cluster.filter(one -> IN_PROGRESS.contains(one.state())).isPresent();
+        return new PlannedChanges(restarting, changing, nodesOf(cluster));
     }
 
     /** Returns whether a node is being changed or restarted, and no other node has a problem. */
@@ -44,7 +62,7 @@ record PlannedChanges(Set<HostId> restarting, List<ClusterView.Node> nodes) {
     }
 
     private boolean isPlanned(ClusterView.Node node) {
-        return CHANGING.contains(node.state())
+        return (clusterIsChanging && CHANGING.contains(node.state()))
                 || (restarting.contains(node.host()) && node.state() != NodeState.FAILED);
     }
 }

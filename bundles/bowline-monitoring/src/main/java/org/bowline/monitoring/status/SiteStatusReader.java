@@ -112,12 +112,13 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
                 Optional.ofNullable(updates).flatMap(current -> current.view().rollout());
         boolean updating =
                 rollout.filter(one -> one.state() == RolloutView.State.RUNNING).isPresent();
-        List<ClusterView.Node> nodes = cluster.flatMap(ClusterView::cluster)
-                .map(ClusterView.Details::nodes)
-                .orElse(List.of());
-        PlannedChanges planned = PlannedChanges.of(rebootingHosts(), rollout, nodes);
         GroupView view = group.view();
         Optional<Summaries> ofVoter = view.voter() ? Optional.of(local()) : askVoter(view);
+        Optional<ClusterView.Details> details = cluster.flatMap(ClusterView::cluster);
+        // Only a leader can give up on a host that does not return, so nothing counts as planned without one.
+        PlannedChanges planned = ofVoter.isPresent() && view.quorumLost().isEmpty()
+                ? PlannedChanges.of(rebootingHosts(), rollout, details)
+                : PlannedChanges.none(details);
         List<Finding> findings = ofVoter.map(Summaries::problems).orElseGet(problems::problems);
         List<SiteStatus.Incident> incidents = new Incidents(hosts.orElse(List.of()), planned, rollout, findings).list();
 

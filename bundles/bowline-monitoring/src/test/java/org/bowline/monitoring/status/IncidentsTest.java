@@ -89,7 +89,7 @@ class IncidentsTest {
     }
 
     private static PlannedChanges nodes(ClusterView.Node... nodes) {
-        return new PlannedChanges(Set.of(), List.of(nodes));
+        return new PlannedChanges(Set.of(), true, List.of(nodes));
     }
 
     private static List<Incident> incidents(HostRow host, PlannedChanges planned, Finding... findings) {
@@ -119,7 +119,8 @@ class IncidentsTest {
     void severalFailedNodesAreOneIncident() {
         List<ClusterView.Node> failed = List.of(failedNode("alpha"), failedNode("gamma"));
 
-        assertThat(new Incidents(List.of(), new PlannedChanges(Set.of(), failed), Optional.empty(), List.of()).list())
+        assertThat(new Incidents(List.of(), new PlannedChanges(Set.of(), false, failed), Optional.empty(), List.of())
+                        .list())
                 .singleElement()
                 .satisfies(incident -> assertThat(incident.title()).contains("alpha", "gamma", "have failed"));
     }
@@ -136,7 +137,7 @@ class IncidentsTest {
 
     @Test
     void aPlannedRestartIsAnIncidentOnlyForAnOutageAndNeverOffersARestore() {
-        PlannedChanges reboot = new PlannedChanges(Set.of(LOST.id()), List.of());
+        PlannedChanges reboot = new PlannedChanges(Set.of(LOST.id()), false, List.of());
 
         assertThat(incidents(LOST, reboot, VOLUME_LOST)).isEmpty();
         assertThat(incidents(LOST, reboot, SHOP_DOWN, VOLUME_LOST))
@@ -155,6 +156,16 @@ class IncidentsTest {
                 .hasSize(1);
         assertThat(incidents(HEALTHY, nodes(joining), etcdAlarm)).hasSize(1);
         assertThat(incidents(HEALTHY, nodes(), notStarted)).hasSize(1);
+    }
+
+    @Test
+    void aNodeThatKeepsItsOldKeysAfterARotationIsNotAPlannedChange() {
+        List<ClusterView.Node> behind = List.of(node(FakeClusters.BETA, "beta", ClusterView.NodeState.ROTATING));
+
+        assertThat(new PlannedChanges(Set.of(), true, behind).explainsTheNodes())
+                .isTrue();
+        assertThat(new PlannedChanges(Set.of(), false, behind).explainsTheNodes())
+                .isFalse();
     }
 
     @Test

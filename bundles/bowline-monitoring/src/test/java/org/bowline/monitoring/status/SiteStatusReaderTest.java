@@ -145,6 +145,18 @@ class SiteStatusReaderTest {
     }
 
     @Test
+    void aRestartIsPlannedOnlyWhileALeaderCanGiveUpOnIt() {
+        HostRow down = TestRows.withHealth(HOST, "unreachable", "");
+        follower.reader.pairing = TestServices.proxy(Pairing.class, (self, method, arguments) -> List.of(down));
+        follower.reader.restarts = List.of(() -> Set.of(down.id()));
+        assertThat(follower.reader.read().incidents()).isEmpty();
+
+        network.isolate(leader.member.id());
+
+        assertThat(follower.reader.read().incidents()).hasSize(1);
+    }
+
+    @Test
     void theAreaOfAModuleThatIsNotRunningIsUnknown() {
         TestSiteProblems.run(leader.problems, leader.problems.checks().subList(1, 3));
 
