@@ -5,9 +5,9 @@ import {
   Chip,
   dateTime,
   Loading,
+  LongTable,
   ProblemNotice,
   sentence,
-  Table,
   type Tone,
 } from 'bowline';
 import type { PackageRow as Package, Problem } from 'rest';
@@ -33,44 +33,52 @@ export function PackagesCard({ page, loaded, failed }: { page: Context; loaded: 
         </p>
       )}
       {page.packages.length > 0 && (
-        <Table label="Application packages" columns={['Package', 'Version', 'Signature', 'Size']} actions>
-          {page.packages.map((one) => {
-            const [tone, text] = SIGNATURES[one.signature.status];
-            const users = page.applications.filter((app) => app.chart === one.name && app.version === one.version);
-            return (
-              <tr key={`${one.id} ${one.item}`}>
-                <th scope="row">
-                  {one.name}
-                  <small>{one.description}</small>
-                </th>
-                <td data-label="Version">
-                  {one.version} {users.length > 0 && <small>Used by {users.map((app) => app.id).join(', ')}</small>}
-                </td>
-                <td data-label="Signature">
-                  <Chip tone={tone} text={text} />{' '}
-                  {one.signature.fix ? (
-                    <details class="app-details">
-                      <summary>What to do</summary>
-                      <small>{`${sentence(one.signature.text)} ${sentence(one.signature.fix)}`}</small>
-                    </details>
-                  ) : (
-                    one.signature.status !== 'unsigned' && <small>{one.signature.text}</small>
-                  )}
-                </td>
-                <td data-label="Size">
-                  {bytes(one.bytes)} <small>{`Added ${dateTime(one.addedAt)} by ${one.addedBy}`}</small>
-                </td>
-                <td>
-                  <span style={ROW}>
-                    <DeployButtons page={page} source={one} />
-                  </span>
-                </td>
-              </tr>
-            );
-          })}
-        </Table>
+        <LongTable
+          label="Application packages"
+          columns={['Package', 'Version', 'Signature', 'Size']}
+          actions
+          items={page.packages}
+          textOf={(one) => `${one.name} ${one.version} ${one.description}`}
+          row={(one) => <Row key={`${one.id} ${one.item}`} page={page} source={one} />}
+        />
       )}
     </Card>
+  );
+}
+
+function Row({ page, source }: { page: Context; source: Package }) {
+  const { name, version, signature } = source;
+  const [tone, text] = SIGNATURES[signature.status];
+  const users = page.applications.filter((one) => one.chart === name && one.version === version);
+  return (
+    <tr>
+      <th scope="row">
+        {name}
+        <small>{source.description}</small>
+      </th>
+      <td data-label="Version">
+        {version} {users.length > 0 && <small>Used by {users.map((one) => one.id).join(', ')}</small>}
+      </td>
+      <td data-label="Signature">
+        <Chip tone={tone} text={text} />{' '}
+        {signature.fix ? (
+          <details class="app-details">
+            <summary>What to do</summary>
+            <small>{`${sentence(signature.text)} ${sentence(signature.fix)}`}</small>
+          </details>
+        ) : (
+          signature.status !== 'unsigned' && <small>{signature.text}</small>
+        )}
+      </td>
+      <td data-label="Size">
+        {bytes(source.bytes)} <small>{`Added ${dateTime(source.addedAt)} by ${source.addedBy}`}</small>
+      </td>
+      <td>
+        <span style={ROW}>
+          <DeployButtons page={page} source={source} />
+        </span>
+      </td>
+    </tr>
   );
 }
 

@@ -1,6 +1,6 @@
-import { Chip, Link, sentence, Table, type Tone } from 'bowline';
+import { Chip, Link, LongTable, sentence, Table, type Tone } from 'bowline';
 import type { ApplicationStatus as Application } from 'rest';
-import { isInstalled, pagePath } from './context';
+import { isInstalled, pagePath, qualifiedName } from './context';
 
 interface Props {
   application: Application;
@@ -53,30 +53,62 @@ export function Links({ application }: { application: Application }) {
   );
 }
 
-export function ApplicationTable(props: { applications: Application[]; stale: boolean; compact?: boolean }) {
-  const { stale, compact } = props;
+const COLUMNS = ['Application', 'Version', 'Health', 'Pods', 'Links'];
+const SUMMARY_ROWS = 5;
+
+const needsAttention = (one: Application) =>
+  one.problems.length > 0 || one.lastFailure !== '' || one.activity !== '' || one.health === 'pending';
+
+interface TableProps {
+  applications: Application[];
+  stale: boolean;
+}
+
+export function ApplicationTable({ applications, stale }: TableProps) {
   return (
-    <Table label="Applications" columns={['Application', 'Version', 'Health', 'Pods', 'Links']}>
-      {props.applications.map((one) => (
-        <tr key={one.id}>
-          <th scope="row">
-            <Link href={pagePath(one.id)}>{one.id}</Link>
-          </th>
-          <td data-label="Version">{one.version || 'None'}</td>
-          <td data-label="Health">
-            <span class="cell">
-              {(one.health !== 'pending' || stale) && <Health application={one} stale={stale} />}
-              {one.activity && !stale && <Chip tone="busy" icon="sync" text={one.activity} />}
-              {one.lastFailure && !one.operation && <Chip tone="warn" icon="warn" text="The last operation failed" />}
-              {!compact && one.problems.length > 0 && <span class="cell-why">{sentence(one.problems[0].detail)}</span>}
-            </span>
-          </td>
-          <td data-label="Pods">{readiness({ application: one, stale })}</td>
-          <td data-label="Links">
-            <Links application={one} />
-          </td>
-        </tr>
+    <LongTable
+      label="Applications"
+      columns={COLUMNS}
+      items={applications}
+      textOf={(one) => `${qualifiedName(one)} ${one.chart} ${HEALTH[one.health][1]}`}
+      isUrgent={needsAttention}
+      row={(one) => <Row key={one.id} application={one} stale={stale} cause={one.problems[0]?.detail} />}
+    />
+  );
+}
+
+/** A few applications, for the Overview. Its incidents already explain the problems. */
+export function SummaryTable({ applications, stale }: TableProps) {
+  const sorted = applications.filter(needsAttention).concat(applications.filter((one) => !needsAttention(one)));
+  return (
+    <Table label="Applications" columns={COLUMNS}>
+      {sorted.slice(0, SUMMARY_ROWS).map((one) => (
+        <Row key={one.id} application={one} stale={stale} />
       ))}
     </Table>
+  );
+}
+
+function Row({ application, stale, cause }: Props & { cause?: string }) {
+  const { id, version, health, activity, lastFailure, operation } = application;
+  return (
+    <tr>
+      <th scope="row">
+        <Link href={pagePath(id)}>{id}</Link>
+      </th>
+      <td data-label="Version">{version || 'None'}</td>
+      <td data-label="Health">
+        <span class="cell">
+          {(health !== 'pending' || stale) && <Health application={application} stale={stale} />}
+          {activity && !stale && <Chip tone="busy" icon="sync" text={activity} />}
+          {lastFailure && !operation && <Chip tone="warn" icon="warn" text="The last operation failed" />}
+          {cause && <span class="cell-why">{sentence(cause)}</span>}
+        </span>
+      </td>
+      <td data-label="Pods">{readiness({ application, stale })}</td>
+      <td data-label="Links">
+        <Links application={application} />
+      </td>
+    </tr>
   );
 }

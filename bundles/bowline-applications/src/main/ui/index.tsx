@@ -27,7 +27,7 @@ import { isInstalled, qualifiedName, type Context } from './context';
 import { DeployDialog } from './Deploy';
 import { Details } from './Details';
 import { PackagesCard } from './Packages';
-import { ApplicationTable } from './Status';
+import { ApplicationTable, SummaryTable } from './Status';
 import './index.css';
 
 const NO_CLUSTER = 'Applications need a Kubernetes cluster. Create one on the Cluster page.';
@@ -139,9 +139,10 @@ function Summary() {
   const { status: list, stale } = useStatus<Items<Application>>('/applications');
   const installed = list?.items.filter(isInstalled) ?? [];
   if (installed.length === 0) return null;
+  const link = installed.length > 1 ? `All ${installed.length} applications` : 'Open the Applications page';
   return (
-    <Card title="Applications" actions={<Link href="/applications">Open the Applications page</Link>}>
-      <ApplicationTable applications={installed} stale={stale} compact />
+    <Card title="Applications" actions={<Link href="/applications">{link}</Link>}>
+      <SummaryTable applications={installed} stale={stale} />
     </Card>
   );
 }

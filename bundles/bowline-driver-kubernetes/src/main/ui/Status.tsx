@@ -3,11 +3,11 @@ import {
   Chip,
   DialogButton,
   Loading,
+  LongTable,
   Notice,
   ProblemNotice,
   sentence,
   StatusAge,
-  Table,
   useRole,
   useStatus,
   type Tone,
@@ -115,19 +115,23 @@ function readiness(workload: Workload, hasProblems: boolean): Tone {
 }
 
 function Workloads({ status: { workloads, problems }, shade }: { status: Status; shade: Shade }) {
-  const unready = (one: Workload) => Number(one.ready < one.desired);
-  const sorted = workloads.slice().sort((a, b) => unready(b) - unready(a) || a.name.localeCompare(b.name));
+  const row = (one: Workload) => (
+    <tr key={`${one.kind} ${one.name}`}>
+      <th scope="row">{one.name}</th>
+      <td data-label="Kind">{one.kind}</td>
+      <td data-label="Pods">
+        <Chip tone={shade(readiness(one, problems.length > 0))} text={`${one.ready} of ${one.desired} ready`} />
+      </td>
+    </tr>
+  );
   return (
-    <Table label="Workloads" columns={['Workload', 'Kind', 'Pods']}>
-      {sorted.map((one) => (
-        <tr key={`${one.kind} ${one.name}`}>
-          <th scope="row">{one.name}</th>
-          <td data-label="Kind">{one.kind}</td>
-          <td data-label="Pods">
-            <Chip tone={shade(readiness(one, problems.length > 0))} text={`${one.ready} of ${one.desired} ready`} />
-          </td>
-        </tr>
-      ))}
-    </Table>
+    <LongTable
+      label="Workloads"
+      columns={['Workload', 'Kind', 'Pods']}
+      items={workloads.slice().sort((a, b) => a.name.localeCompare(b.name))}
+      textOf={(one) => `${one.name} ${one.kind}`}
+      isUrgent={(one) => one.ready < one.desired}
+      row={row}
+    />
   );
 }

@@ -26,6 +26,7 @@ export { Choice, Field } from './parts/Field';
 export { Icon } from './parts/Icon';
 export { Link } from './parts/Link';
 export { LogDialog, LogView } from './parts/LogDialog';
+export { LongTable } from './parts/LongTable';
 export { Loading, Notice, ProblemNotice } from './parts/Notice';
 export { PageHead } from './parts/PageHead';
 export { Pick } from './parts/Pick';

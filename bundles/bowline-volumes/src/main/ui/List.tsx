@@ -5,12 +5,12 @@ import {
   go,
   Link,
   Loading,
+  LongTable,
   many,
   PageHead,
   ProblemNotice,
   sentence,
   StatusAge,
-  Table,
   useRole,
   useStatus,
   withLocalTimes,
@@ -38,11 +38,15 @@ export function List() {
             <dl class="facts">
               <StatusAge status={status} stale={stale} />
             </dl>
-            <Table label="Volumes" columns={['Volume', 'Host', 'Size', 'State', 'Newest copy']} actions>
-              {claims.map((volumes) => (
-                <Row key={volumes[0].claim} volumes={volumes} stale={stale} />
-              ))}
-            </Table>
+            <LongTable
+              label="Volumes"
+              columns={['Volume', 'Host', 'Size', 'State', 'Newest copy']}
+              actions
+              items={claims}
+              textOf={([volume]) => `${volume.claim} ${volume.hostName} ${volume.state}`}
+              isUrgent={(volumes) => volumes.some((one) => one.problem)}
+              row={(volumes) => <Row key={volumes[0].claim} volumes={volumes} stale={stale} />}
+            />
           </>
         )}
       </Card>

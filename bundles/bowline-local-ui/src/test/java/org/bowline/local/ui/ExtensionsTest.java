@@ -137,6 +137,34 @@ class ExtensionsTest extends PageTest {
     }
 
     @Test
+    void aLongTableListsUrgentItemsFirstAndSearchesTheHiddenOnes() throws Exception {
+        installHello("""
+                import { h, LongTable } from 'bowline';
+                var props = {
+                  label: 'Racks',
+                  columns: ['Rack'],
+                  items: Array.from({ length: 40 }, (_, index) => 'Rack ' + (101 + index)),
+                  textOf: (name) => name,
+                  isUrgent: (name) => name === 'Rack 140',
+                  row: (name) => h('tr', { key: name }, h('td', null, name)),
+                };
+                export default { pages: [{ path: '/hello', title: 'Hello', component: () => h(LongTable, props) }] };
+                """);
+
+        browser.open("/hello").see("Showing 15 of 40");
+        browser.seeRows("Racks", rows -> rows.hasSize(16).startsWith("Rack", "Rack 140", "Rack 101"));
+
+        browser.type("Search the racks", "133 RACK");
+        browser.seeRows("Racks", rows -> rows.containsExactly("Rack", "Rack 133"));
+        browser.type("Search the racks", "shelf");
+        browser.see("Nothing matches.");
+
+        browser.type("Search the racks", "");
+        browser.press("Show all 40");
+        browser.seeRows("Racks", rows -> rows.hasSize(41));
+    }
+
+    @Test
     void theMenuIsGroupedAndAPageWithoutAGroupIsListedLast() throws Exception {
         installHello(HELLO);
         agent.install("acme.racks", Map.of("index.js", """
