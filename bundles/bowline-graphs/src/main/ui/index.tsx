@@ -11,7 +11,7 @@ const help = {
 
 export default {
   cards: [
-    { page: '/', order: 30, component: AllHostsCard, help },
+    { page: '/', order: 10, component: AllHostsCard, help },
     { page: '/host', order: 10, component: ThisHostCard, help },
     { page: '/applications', order: 10, component: ApplicationCard, help },
     { page: '/volumes', order: 10, component: VolumeCard, help },

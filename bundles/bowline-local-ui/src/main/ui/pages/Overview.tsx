@@ -7,14 +7,12 @@ import { Button } from '../parts/Button';
 import { Notice } from '../parts/Notice';
 import { PageHead } from '../parts/PageHead';
 import { groupRole, leaderOf, siteProblems, useNow, useStore, write, type State } from '../store';
-import { GroupAdminPrompt } from './access/Users';
 import { AreaTiles } from './AreaTiles';
 import { AfterTheft } from './cluster/Cluster';
 import { LinkDialog } from './hosts/LinkDialog';
 import { Banner } from './overview/Banner';
 import { Checklist } from './overview/Checklist';
 import { IncidentBanner, incidentsOf } from './overview/Incidents';
-import { Topology } from './Topology';
 
 export function Overview() {
   useNow(5000);
@@ -40,8 +38,6 @@ export function Overview() {
       )}
       <News lines={state.news} />
       {status && <AreaTiles areas={status.areas} stale={stale} />}
-      <GroupAdminPrompt />
-      <Topology hosts={state.hosts} />
       {linking && <LinkDialog onClose={() => setLinking(false)} />}
     </>
   );

@@ -2,12 +2,14 @@ import type { HostRow } from '../api';
 import { ROLE_WORDS, type NodeRole } from '../cluster';
 import type { Tone } from '../parts/Chip';
 import { Icon, type IconName } from '../parts/Icon';
+import { useStore } from '../store';
 
 /** The maximum number of followers to draw. Followers that need attention take priority. */
 const MAX_FOLLOWERS = 24;
 
 /** A diagram of the group, with the leaders above the followers. */
-export function Topology({ hosts }: { hosts: HostRow[] }) {
+export function Topology() {
+  const { hosts } = useStore();
   if (hosts.length < 2) return null;
   const followers = hosts.filter((host) => !host.leader);
   if (followers.length > MAX_FOLLOWERS) followers.sort((a, b) => Number(isHealthy(a)) - Number(isHealthy(b)));

@@ -1,9 +1,11 @@
 import type { Extension, Help, Page } from '../extension';
 import { Access } from './access/Access';
+import { GroupAdminPrompt } from './access/Users';
 import { Activity } from './activity/Activity';
 import { AUDIT_TITLES } from './activity/titles';
 import { Backups } from './Backups';
 import { Cluster } from './cluster/Cluster';
+import { Settings } from './cluster/Parameters';
 import { Configuration } from './config/Configuration';
 import { Content } from './content/Content';
 import { coreOffers } from './content/offers';
@@ -13,6 +15,7 @@ import { Transport } from './diagnostics/Transport';
 import { Hosts } from './hosts/Hosts';
 import { Overview } from './Overview';
 import { ThisHost } from './ThisHost';
+import { Topology } from './Topology';
 import { Updates } from './updates/Updates';
 
 const HELP = {
@@ -154,6 +157,9 @@ export const CORE: Extension = {
     ...inGroup('Administration', ADMINISTRATION),
   ],
   cards: [
+    { order: 40, page: '/', component: Topology },
+    { order: 50, page: '/', component: GroupAdminPrompt },
+    { order: 50, page: '/cluster', component: Settings },
     { order: 10, page: '/diagnostics', component: Reachability },
     { order: 50, page: '/diagnostics', component: Transport },
     { order: 70, page: '/diagnostics', component: BundlesCard },

@@ -2,6 +2,9 @@ import { useMemo } from 'preact/hooks';
 import { useNow } from '../store';
 import { Fact } from './Fact';
 
+/** A healthy status is a few seconds old, which is not worth a line. */
+const FRESH_SECONDS = 15;
+
 interface Props {
   /** A response with the age of the agent's cache, which is null if it has no cache. */
   status: { ageSeconds: number | null };
@@ -9,10 +12,11 @@ interface Props {
   stale: boolean;
 }
 
-/** Shows the age of a cached status in a `<dl class="facts">`. It keeps counting until the next response. */
+/** Shows the age of an old status in a `<dl class="facts">`. It keeps counting until the next response. */
 export function StatusAge({ status, stale }: Props) {
   const received = useMemo(() => Date.now(), [status]);
   const elapsed = Math.max(0, Math.floor((useNow() - received) / 1000));
-  const { ageSeconds } = status;
-  return <Fact name="Status age">{stale || ageSeconds === null ? 'Unknown' : `${ageSeconds + elapsed} s`}</Fact>;
+  if (stale || status.ageSeconds === null) return <Fact name="Status age">Unknown</Fact>;
+  const age = status.ageSeconds + elapsed;
+  return age < FRESH_SECONDS ? null : <Fact name="Status age">{age} s</Fact>;
 }

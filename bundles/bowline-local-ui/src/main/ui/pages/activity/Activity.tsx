@@ -57,6 +57,7 @@ export function Activity() {
           lines={log.lines}
           operations={log.operations}
           more={log.before}
+          loading={log.busy}
           refresh={newest}
         />
         {log.before && (

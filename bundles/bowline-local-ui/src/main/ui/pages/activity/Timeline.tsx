@@ -1,6 +1,7 @@
 import type { AuditLine, Operation } from '../../api';
 import { day } from '../../format';
 import { Icon } from '../../parts/Icon';
+import { Loading } from '../../parts/Notice';
 import { self, useStore, type State } from '../../store';
 import { idOf, lastOf, type Filter } from './audit';
 import { AuditEntry, OperationEntry } from './Entries';
@@ -11,6 +12,7 @@ interface Props {
   operations: Operation[];
   /** The cursor for older entries, or null if all entries have been loaded. */
   more: string | null;
+  loading: boolean;
   refresh: () => Promise<unknown>;
 }
 
@@ -28,10 +30,14 @@ export function Timeline(props: Props) {
   if (moments.length === 0) {
     return (
       <div class="empty small">
-        <Icon name="activity" />
-        <p>
-          {props.more ? 'No matches among the most recent entries.' : 'No activity to show.'}
-        </p>
+        {props.loading ? (
+          <Loading text="Reading the activity" />
+        ) : (
+          <>
+            <Icon name="activity" />
+            <p>{props.more ? 'No matches among the most recent entries.' : 'No activity to show.'}</p>
+          </>
+        )}
       </div>
     );
   }

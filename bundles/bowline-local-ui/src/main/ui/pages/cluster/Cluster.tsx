@@ -14,7 +14,6 @@ import { AddNodes, DeleteCluster, RotateKeys } from './Changes';
 import { CreateButton } from './CreateDialog';
 import { Leaders } from './Leaders';
 import { Nodes } from './Nodes';
-import { Settings } from './Parameters';
 import { UpgradeStopped, VersionButtons } from './Upgrade';
 
 /** The Cluster page: the nodes and their actions, or a prompt to create a cluster. */
@@ -33,7 +32,6 @@ export function Cluster() {
       {cluster && <Leaders cluster={cluster} />}
       {cluster && <Nodes cluster={cluster} />}
       {cluster && cluster.afterTheft.length > 0 && <AfterTheft cluster={cluster} />}
-      {clusters && cluster && <Settings clusters={clusters} cluster={cluster} />}
     </>
   );
 }

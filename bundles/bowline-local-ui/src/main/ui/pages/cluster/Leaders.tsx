@@ -19,23 +19,26 @@ export function Leaders({ cluster }: { cluster: Cluster }) {
     );
   }
   const here = cluster.nodes.some((node) => node.host === me?.id && leads(node));
+  const onlyLeader = here && cluster.nodes.filter(leads).length === 1;
   return (
     <>
-      <Notice kind="info">
-        <strong>Every control-plane node is a leader</strong>
-        <p>
-          {here
-            ? 'You can upload content, change settings and link hosts on any of them: '
-            : 'This host is not a leader. To upload content, change settings or link hosts, use one of these: '}
-          {cluster.nodes.filter(leads).map((node, index) => (
-            <>
-              {index > 0 && ', '}
-              <Name host={node.host} name={node.name} />
-            </>
-          ))}
-          .
-        </p>
-      </Notice>
+      {!onlyLeader && (
+        <Notice kind="info">
+          <strong>Every control-plane node is a leader</strong>
+          <p>
+            {here
+              ? 'You can upload content, change settings and link hosts on any of them: '
+              : 'This host is not a leader. To upload content, change settings or link hosts, use one of these: '}
+            {cluster.nodes.filter(leads).map((node, index) => (
+              <>
+                {index > 0 && ', '}
+                <Name host={node.host} name={node.name} />
+              </>
+            ))}
+            .
+          </p>
+        </Notice>
+      )}
       {cluster.warning && (
         <Notice kind="warn">
           <strong>{sentence(cluster.warning)}</strong>

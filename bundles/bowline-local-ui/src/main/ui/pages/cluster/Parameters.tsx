@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { Cluster, ClusterParameter, Clusters } from '../../cluster';
+import type { Cluster, ClusterParameter } from '../../cluster';
 import { Card } from '../../parts/Card';
 import { DialogButton } from '../../parts/Dialog';
 import { Fact } from '../../parts/Fact';
@@ -70,10 +70,12 @@ function Fields({ parameters, values, onValues }: FieldsProps) {
 }
 
 /** Shows the cluster's parameters, with a button to change them. */
-export function Settings({ clusters, cluster }: { clusters: Clusters; cluster: Cluster }) {
+export function Settings() {
   const state = useStore();
+  const clusters = state.cluster;
+  const cluster = clusters?.cluster;
+  if (!cluster || cluster.parameterDefinitions.length === 0) return null;
   const parameters = cluster.parameterDefinitions;
-  if (parameters.length === 0) return null;
   const listed = parameters.filter((one) => !one.advanced || cluster.parameters[one.name]);
   const change = parameters.some((one) => one.changeable) && (
     <DialogButton

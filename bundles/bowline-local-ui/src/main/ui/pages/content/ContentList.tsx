@@ -64,7 +64,7 @@ function Row({ item, select }: { item: ContentItem; select: (selected: Selected)
         <SyncProgress item={item} />
       </td>
       <td data-label="Added">
-        {dateTime(item.addedAt)}{' '}
+        <span class="number">{dateTime(item.addedAt)}</span>{' '}
         <small>
           by {item.addedBy}
           {on && ` on ${on}`}
