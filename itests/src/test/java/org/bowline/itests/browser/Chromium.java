@@ -3,6 +3,7 @@ package org.bowline.itests.browser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.nio.file.Path;
@@ -26,11 +27,22 @@ final class Chromium implements AutoCloseable {
             .launch(new BrowserType.LaunchOptions()
                     .setExecutablePath(Path.of(EXECUTABLE))
                     .setArgs(List.of("--no-sandbox", "--disable-gpu")));
-    private final BrowserContext context = browser.newContext(new Browser.NewContextOptions()
-            .setIgnoreHTTPSErrors(true)
-            .setPermissions(List.of("clipboard-read", "clipboard-write"))
-            .setReducedMotion(ReducedMotion.REDUCE)
-            .setViewportSize(WIDTH, HEIGHT));
+    private final BrowserContext context = browser.newContext(options());
+
+    private static Browser.NewContextOptions options() {
+        return new Browser.NewContextOptions()
+                .setIgnoreHTTPSErrors(true)
+                .setPermissions(List.of("clipboard-read", "clipboard-write"))
+                .setReducedMotion(ReducedMotion.REDUCE)
+                .setViewportSize(WIDTH, HEIGHT);
+    }
+
+    /** Opens a tab in a new profile, which has only the cookies of the others. The caller closes its context. */
+    Page tabWithEmptyCache() {
+        BrowserContext profile = browser.newContext(options());
+        profile.addCookies(context.cookies());
+        return profile.newPage();
+    }
 
     /** Opens a tab. All tabs share their cookies. */
     LocalUi open(String url) {

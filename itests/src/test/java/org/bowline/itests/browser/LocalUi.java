@@ -50,6 +50,10 @@ final class LocalUi {
         return this;
     }
 
+    void close() {
+        page.close();
+    }
+
     void see(String... texts) {
         see(Duration.ofMillis(TIMEOUT), texts);
     }
