@@ -55,8 +55,8 @@ function FileRow({ file, base, path, open }: RowProps) {
         {file.name}
         {file.target && <small>Link to {file.target}</small>}
       </th>
-      <td data-label="Size">{file.type === 'file' && bytes(file.bytes)}</td>
-      <td data-label="Modified">{dateTime(file.modified)}</td>
+      <td class="number" data-label="Size">{file.type === 'file' && bytes(file.bytes)}</td>
+      <td class="number" data-label="Modified">{dateTime(file.modified)}</td>
       <td class="end">
         {file.type === 'directory' && (
           <Button label={`Open ${file.name}`} onClick={() => open(path)}>

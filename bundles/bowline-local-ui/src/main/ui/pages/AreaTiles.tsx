@@ -35,7 +35,9 @@ export function AreaTiles({ areas, stale }: { areas: AreaSummary[]; stale: boole
             </h2>
             <p class="figure">{figure}</p>
             <Chip tone={tone} icon={icon} text={stale ? 'Unknown' : label} />
-            <p class="hint">{detail}</p>
+            <p class="hint" title={detail}>
+              {detail}
+            </p>
           </section>
         );
       })}
