@@ -65,4 +65,7 @@ function MirrorFile({ mirror, writable }: { mirror: Mirror; writable: boolean })
 
 const HELP = { doc: 'registry', commands: { 'content:registry': 'Show the registry configuration' } };
 
-export default { buttons: [{ page: '/content', order: 10, component: RegistryButton, help: HELP }] } satisfies Extension;
+export default {
+  buttons: [{ page: '/content', order: 10, component: RegistryButton, help: HELP }],
+  auditTitles: { 'registry.configure': 'Container engine configuration' },
+} satisfies Extension;

@@ -1,4 +1,4 @@
-import type { Setting } from '../../config';
+import type { Setting, SettingField } from '../../config';
 import { Button } from '../../parts/Button';
 import { Chip } from '../../parts/Chip';
 import { Fact } from '../../parts/Fact';
@@ -11,6 +11,9 @@ interface Props {
   setting: Setting;
   onChange: () => void;
 }
+
+/** Returns the text that the form shows for a value, such as "Yes" for true. */
+const nameOf = (field: SettingField, value: string) => field.options.find((one) => one.value === value)?.name ?? value;
 
 /** Shows a setting's values and the hosts on which they are applied. */
 export function SettingRow({ setting, onChange }: Props) {
@@ -27,7 +30,7 @@ export function SettingRow({ setting, onChange }: Props) {
         <dl class="facts">
           {shown.map((field) => (
             <Fact name={field.name}>
-              <Texts values={setting.values[field.id] ?? []} />
+              <Texts values={(setting.values[field.id] ?? []).map((value) => nameOf(field, value))} />
             </Fact>
           ))}
         </dl>
