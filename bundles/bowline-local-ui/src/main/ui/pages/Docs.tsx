@@ -35,7 +35,13 @@ export function Docs({ name, url }: { name: string; url: string }) {
       {words.length > 0 ? (
         <SearchResults words={words} onOpen={() => setQuery('')} />
       ) : (
-        <>
+        <div class="docs-columns">
+          <div>
+            <ProblemNotice problem={failed} />
+            {!failed && <article class="card" onClick={click} dangerouslySetInnerHTML={{ __html: html }} />}
+            {name === 'rest-api' && <RestReference />}
+            {name === 'settings-reference' && <SettingsReference />}
+          </div>
           <nav aria-label="Documents">
             {all.map((doc) => (
               <Link key={doc.url} href={`/docs/${doc.name}`} aria-current={doc.url === url ? 'page' : undefined}>
@@ -43,11 +49,7 @@ export function Docs({ name, url }: { name: string; url: string }) {
               </Link>
             ))}
           </nav>
-          <ProblemNotice problem={failed} />
-          {!failed && <article class="card" onClick={click} dangerouslySetInnerHTML={{ __html: html }} />}
-          {name === 'rest-api' && <RestReference />}
-          {name === 'settings-reference' && <SettingsReference />}
-        </>
+        </div>
       )}
     </div>
   );

@@ -64,7 +64,7 @@ export function Users() {
               {SCOPES[user.scope]}
               {user.hidesGroupUser && <p class="hint">Overrides the site user with the same name.</p>}
             </td>
-            <td>
+            <td class="end">
               <Menu label={`Actions for ${user.name}`} entries={entries(user)}>
                 <Icon name="dots" />
               </Menu>
