@@ -28,9 +28,10 @@ export function CreateButton({ clusters }: { clusters: Clusters }) {
     setClicked(false);
     if (content !== null) go(state.path);
   };
+  const kind = clusters.providers.some((one) => one.driver === 'kubernetes') ? 'primary' : 'plain'; // else upload first
   return (
     <>
-      <Button kind="primary" icon="cluster" reason={reason} reasonAs="note" onClick={() => setClicked(true)}>
+      <Button kind={kind} icon="cluster" reason={reason} reasonAs="note" onClick={() => setClicked(true)}>
         Create cluster
       </Button>
       {(clicked || (content !== null && !reason)) && <CreateDialog clusters={clusters} content={content} onClose={close} />}
