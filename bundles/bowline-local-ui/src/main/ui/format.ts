@@ -51,7 +51,7 @@ export function since(time: string): string {
 }
 
 export function clock(time: number, utc = false): string {
-  return new Date(time).toLocaleTimeString('en-GB', utc ? { timeZone: 'UTC' } : {});
+  return new Date(time).toLocaleTimeString('en-GB', utc ? { timeZone: 'UTC' } : undefined); // browsers cache the default
 }
 
 export function dateTime(time: string): string {

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Problem } from './api';
 import { problem } from './http';
 import { reload as reloadPath, subscribe } from './resources';
@@ -14,7 +14,8 @@ import { useStore } from './store';
 export function useGet<T>(path: string, everyMs?: number): [T | null, Problem | null, () => Promise<void>] {
   const [value, show] = useState<T | null>(null);
   const [failed, fail] = useState<Problem | null>(null);
-  useEffect(() => {
+  // A plain effect would send the request only after the next frame.
+  useLayoutEffect(() => {
     show(null);
     fail(null);
     return subscribe(path, {
@@ -45,6 +46,15 @@ export function useStatus<T>(path: string) {
     return () => clearTimeout(timer);
   }, [status]);
   return { status, failed, stale: failed !== null || !connected || expired, reload };
+}
+
+/** Calls `action` whenever `value` has changed, but not when the component mounts. */
+export function useChange(value: unknown, action: () => unknown) {
+  const seen = useRef(value);
+  useEffect(() => {
+    if (seen.current !== value) action();
+    seen.current = value;
+  }, [value]);
 }
 
 type RunningAction = [busy: boolean, failed: Problem | null, begin: () => void];

@@ -158,7 +158,6 @@ function open() {
     backoffMs = 1000;
     write({ connected: true, lastEventAt: Date.now() });
     void checkForUpdate();
-    if (!read().loaded) void loadAll();
   };
   stream.onerror = () => {
     write({ connected: false });
@@ -168,6 +167,7 @@ function open() {
     const values = JSON.parse((event as MessageEvent<string>).data) as Record<string, unknown>;
     followed.forEach((name) => values[name] != null && onEvent(name, values[name]));
     markAlive();
+    if (!read().loaded) void loadAll();
   });
   followed.forEach((name) => {
     stream?.addEventListener(name, (event) => {

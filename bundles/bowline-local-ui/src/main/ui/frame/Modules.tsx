@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { UiModuleView } from 'rest';
 import { ModuleError, register, unregister } from '../registry';
 import { uiModules, useStore } from '../store';
@@ -17,7 +17,7 @@ export function Modules() {
 /** Loads one module. The script URL changes with every update, which causes this component to be replaced. */
 function Module({ name, script, style }: Pick<UiModuleView, 'name' | 'style'> & { script: string }) {
   const [error, setError] = useState<unknown>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     let installed = true;
     import(script)
       .then((loaded) => installed && register(script, name, loaded.default))

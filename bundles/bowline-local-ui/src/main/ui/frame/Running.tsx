@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { Items, Operation } from '../api';
-import { useGet } from '../hooks';
+import { useChange, useGet } from '../hooks';
 import { OperationEntry } from '../pages/activity/Entries';
 import { Chip } from '../parts/Chip';
 import { Dialog } from '../parts/Dialog';
@@ -15,7 +15,7 @@ export function Running() {
   const [list, failed, reload] = useGet<Items<Operation>>('/operations?unfinished=true', POLL_MS);
   const [open, setOpen] = useState(false);
   const changes = JSON.stringify([link?.last?.status, updates?.rollout?.state, cluster?.cluster?.state]);
-  useEffect(() => void reload(), [changes]);
+  useChange(changes, reload);
   const running = list?.items ?? [];
   const waits = running.every((operation) => operation.status === 'paused');
   return (

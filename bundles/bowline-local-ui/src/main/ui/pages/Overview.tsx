@@ -1,8 +1,8 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { SiteStatus } from 'rest';
 import { valuesOf } from '../config';
 import { at, sentence } from '../format';
-import { useStatus } from '../hooks';
+import { useChange, useStatus } from '../hooks';
 import { Button } from '../parts/Button';
 import { Notice } from '../parts/Notice';
 import { PageHead } from '../parts/PageHead';
@@ -75,7 +75,7 @@ function useSiteStatus(state: State) {
     [cluster?.state, cluster?.degraded, state.updates?.rollout?.state],
     siteProblems(state).map((problem) => [problem.subject, problem.outage]),
   ]);
-  useEffect(() => void polled.reload(), [inputs]);
+  useChange(inputs, polled.reload);
   return polled;
 }
 
