@@ -7,6 +7,7 @@ import {
   Field,
   Icon,
   Link,
+  LongTable,
   Notice,
   post,
   ProblemNotice,
@@ -87,11 +88,13 @@ function Details({ status, reload }: { status: IngressStatus; reload: () => Prom
         <Link href="/config?setting=bowline.ingress">Change this under Ingress on the Configuration page.</Link>
       </p>
       {hosts.length > 0 && (
-        <Table label="Host names" columns={['Name', 'Ingress', 'Certificate', 'Expires']}>
-          {hosts.map((host) => (
-            <HostRow key={host.name} host={host} address={addresses[0]} />
-          ))}
-        </Table>
+        <LongTable
+          label="Host names"
+          columns={['Name', 'Ingress', 'Certificate', 'Expires']}
+          items={hosts}
+          textOf={(host) => `${host.name} ${host.ingress}`}
+          row={(host) => <HostRow key={host.name} host={host} address={addresses[0]} />}
+        />
       )}
       {certificates.length > 0 && (
         <Table label="Installed certificates" columns={['Installed certificate', 'Expires']} actions>
