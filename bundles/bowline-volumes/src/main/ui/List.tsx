@@ -7,6 +7,7 @@ import {
   Loading,
   LongTable,
   many,
+  Notice,
   PageHead,
   ProblemNotice,
   sentence,
@@ -18,10 +19,13 @@ import {
 import type { VolumeList } from 'rest';
 import { NewestCopy, pageOf, sizeOf, State, type Volume } from './volume';
 
+const MAX_REPEATS = 3;
+
 /** One row for each claim. Its earlier volumes, its snapshots and its actions are on its own page. */
 export function List() {
   const { status, failed, stale } = useStatus<VolumeList>('/volumes');
   const claims = byClaim(status?.items ?? []);
+  const shared = sharedNote(claims.map(([volume]) => volume));
   return (
     <>
       <PageHead title="Volumes" lead="A volume stores the data of an application on one host." />
@@ -38,14 +42,15 @@ export function List() {
             <dl class="facts">
               <StatusAge status={status} stale={stale} />
             </dl>
+            {shared && <Notice kind="info">Note: {sentence(shared)}</Notice>}
             <LongTable
               label="Volumes"
               columns={['Volume', 'Host', 'Size', 'State', 'Newest copy']}
               actions
               items={claims}
               textOf={([volume]) => `${volume.claim} ${volume.hostName} ${volume.state}`}
-              isUrgent={(volumes) => volumes.some((one) => one.problem)}
-              row={(volumes) => <Row key={volumes[0].claim} volumes={volumes} stale={stale} />}
+              isUrgent={(volumes) => volumes.some((one) => one.problem || one.state === 'degraded')}
+              row={(volumes) => <Row key={volumes[0].claim} volumes={volumes} stale={stale} shared={shared} />}
             />
           </>
         )}
@@ -72,7 +77,13 @@ function byClaim(volumes: Volume[]): Volume[][] {
   return Array.from(found.values());
 }
 
-function Row({ volumes, stale }: { volumes: Volume[]; stale: boolean }) {
+/** Returns a note that many volumes have, so that the page need not repeat it in each row. */
+function sharedNote(volumes: Volume[]): string | undefined {
+  const notes = volumes.map((volume) => volume.note).filter(Boolean);
+  return notes.find((note) => notes.filter((other) => other === note).length > MAX_REPEATS);
+}
+
+function Row({ volumes, stale, shared }: { volumes: Volume[]; stale: boolean; shared: string | undefined }) {
   const [volume] = volumes;
   const { claim, state, newest, activity } = volume;
   const notDeployer = useRole('deployer');
@@ -89,7 +100,7 @@ function Row({ volumes, stale }: { volumes: Volume[]; stale: boolean }) {
         {volume.capacity > 0 && <span class="cell-why">of {bytes(volume.capacity)}</span>}
       </td>
       <td data-label="State">
-        <State volume={volume} stale={stale} />
+        <State volume={volume.note === shared ? { ...volume, note: 'See the note above' } : volume} stale={stale} />
         {problem && <span class="cell-why">{sentence(withLocalTimes(problem.detail))}</span>}
       </td>
       <td data-label="Newest copy">

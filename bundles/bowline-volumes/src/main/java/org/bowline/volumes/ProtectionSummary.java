@@ -43,10 +43,11 @@ final class ProtectionSummary {
                         Area.DATA_PROTECTION, State.OK, figure, "Protected", "Other hosts have recent copies"));
     }
 
+    /** The reason comes first, because the Overview shortens a long text. */
     private static String describe(List<VolumeStatus> affected) {
         String claims = names(affected.stream().map(VolumeStatus::claim).toList());
         List<String> notes =
                 affected.stream().map(VolumeStatus::note).distinct().toList();
-        return notes.size() == 1 && !notes.get(0).isEmpty() ? claims + ": " + notes.get(0) : claims;
+        return notes.size() == 1 && !notes.get(0).isEmpty() ? notes.get(0) + " (" + claims + ")" : claims;
     }
 }

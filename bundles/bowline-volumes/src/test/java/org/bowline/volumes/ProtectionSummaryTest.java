@@ -44,7 +44,7 @@ class ProtectionSummaryTest {
                         State.WARNING,
                         "2 volumes",
                         "1 degraded",
-                        "shop/data: Only edge-1 has the key"));
+                        "Only edge-1 has the key (shop/data)"));
     }
 
     @Test
