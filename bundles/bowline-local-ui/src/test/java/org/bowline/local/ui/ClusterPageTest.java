@@ -87,6 +87,7 @@ class ClusterPageTest extends PageTest {
         browser.press("Create cluster");
 
         browser.see("This provider runs programs on the hosts. Ask a deployer or an admin.");
+        browser.mark("Roles only, no programs");
         browser.see("1 control-plane node.");
         browser.seeEnabled("Create");
     }
