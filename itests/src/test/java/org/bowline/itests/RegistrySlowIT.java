@@ -354,7 +354,8 @@ class RegistrySlowIT {
                         .errors())
                 .contains("custom settings");
         assertThat(own).hasContent("{\"debug\": true}");
-        assertThat(Shell.run(leader, "", "content:registry", "--write", "containerd").errors())
+        assertThat(Shell.run(leader, "", "content:registry", "--write", "containerd")
+                        .errors())
                 .contains("system.apply is off");
     }
 }

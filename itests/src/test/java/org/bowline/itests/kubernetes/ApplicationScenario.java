@@ -150,7 +150,9 @@ abstract class ApplicationScenario extends KubernetesScenario {
             System.out.printf("Connection timeouts: %s. Overflows of the pods' backlogs: %d%n", failures, dropped);
             assertThat(failures).as("timeouts that a full backlog explains").hasSizeLessThanOrEqualTo(dropped);
         } else {
-            assertThat(failures).as("failures among %d requests", load.requests()).isEmpty();
+            assertThat(failures)
+                    .as("failures among %d requests", load.requests())
+                    .isEmpty();
         }
     }
 
