@@ -127,7 +127,9 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         Copies copies = cluster.copies();
         List<HostId> hosts = cluster.nodes().stream().map(Node::host).toList();
         boolean otherCause = !failure.isEmpty()
-                || hosts.stream().anyMatch(host -> !copies.problem(host).isEmpty());
+                || hosts.stream()
+                        .filter(copies::isReachable)
+                        .anyMatch(host -> !copies.problem(host).isEmpty());
         return otherCause || hosts.stream().allMatch(copies::isReachable)
                 ? verdict
                 : verdict.causedBy(SharedCause.LOST_HOST);

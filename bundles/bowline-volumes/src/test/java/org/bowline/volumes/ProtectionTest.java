@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.control.VolumeIndex.Fault;
@@ -88,6 +89,16 @@ class ProtectionTest {
         assertThat(state("")).isEqualTo(State.UNPROTECTED);
         cluster.lost.add(A);
         assertThat(state("")).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void missingCopiesAreAnEffectOfALostHostUnlessASnapshotHasAlsoFailed() {
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.lost.addAll(List.of(B, C));
+
+        assertThat(SharedCause.LOST_HOST.explains(problem())).isTrue();
+        Reason withFailure = status(0, "The disk is full").problem().orElseThrow();
+        assertThat(SharedCause.LOST_HOST.explains(withFailure)).isFalse();
     }
 
     @Test
