@@ -81,13 +81,19 @@ function Problem({ status, index }: { status: Status; index: number }) {
   );
 }
 
-/** The agent sorts the problems so that the root cause is first. */
+const MAX_PROBLEMS = 4;
+
+/** The agent sorts the problems so that the root cause is first. A long list of its effects is collapsed. */
 function Problems({ status }: { status: Status }) {
+  const notices = status.problems.map((_, index) => <Problem status={status} index={index} />);
+  if (notices.length <= MAX_PROBLEMS) return <>{notices}</>;
   return (
     <>
-      {status.problems.map((_, index) => (
-        <Problem status={status} index={index} />
-      ))}
+      {notices[0]}
+      <details style={{ margin: '0 22px 16px' }}>
+        <summary>{notices.length - 1} more problems</summary>
+        <div class="fields folded">{notices.slice(1)}</div>
+      </details>
     </>
   );
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -31,6 +30,7 @@ import org.bowline.driver.kubernetes.model.NodeSpec;
 import org.bowline.kubernetes.client.api.BowlineLabels;
 import org.bowline.kubernetes.client.api.CacheOverflow;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.jspecify.annotations.Nullable;
@@ -234,12 +234,13 @@ public final class StatusRules {
                     "The agent on " + name + " is unreachable, but the host responds",
                     "Start the agent on " + name + ".");
         }
-        String claims = claimHosts.entrySet().stream()
+        List<String> claims = claimHosts.entrySet().stream()
                 .filter(claim -> claim.getValue().equals(node.host()))
                 .map(Map.Entry::getKey)
-                .collect(Collectors.joining(", "));
+                .toList();
+        String data = claims.isEmpty() ? "" : ", and the data of " + AreaSummary.names(claims) + " is on that host";
         return SharedCause.LOST_HOST.reason(
-                name + " is unreachable" + (claims.isEmpty() ? "" : ", and the data of " + claims + " is on that host"),
+                name + " is unreachable" + data,
                 "Check the power and the network of " + name + ". If it is lost for good, replace or remove the node.");
     }
 
