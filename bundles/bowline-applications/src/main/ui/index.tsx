@@ -6,7 +6,7 @@ import {
   Loading,
   Notice,
   PageHead,
-  ProblemNotice,
+  StatusProblem,
   UploadButton,
   url,
   Icon,
@@ -53,7 +53,7 @@ function ApplicationsPage() {
   const shown = page.applications.find((one) => one.id === name || qualifiedName(one) === name);
   const notices = (
     <div class="fields" style={{ marginBottom: failed || stale || (name && !shown) ? '18px' : 0 }}>
-      <ProblemNotice problem={failed} />
+      <StatusProblem problem={failed} />
       {list && stale && <Notice kind="warn">The current state is unknown. This is the last known state.</Notice>}
       {list && !stale && name && !shown && <Notice kind="info">The application {name} is not installed.</Notice>}
     </div>

@@ -34,6 +34,7 @@ export { PlanConfirm } from './parts/PlanConfirm';
 export { usePlan, whyNot } from './parts/Planned';
 export { PlanView } from './parts/PlanView';
 export { StatusAge } from './parts/StatusAge';
+export { StatusProblem } from './parts/StatusProblem';
 export { Table } from './parts/Table';
 export { go, replace, useQuery } from './router';
 

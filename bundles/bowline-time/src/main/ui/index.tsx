@@ -37,7 +37,7 @@ function TimeDialog({ onClose }: { onClose: () => void }) {
         <Table label="Time source of each host" columns={['Host', 'Source', 'Details']}>
           {found.items.map(({ host, name, source, clock }) => (
             <tr key={host}>
-              <th scope="row">{name}</th>
+              <th scope="row" class="number">{name}</th>
               <td>
                 <Chip tone={clock ? 'warn' : SOURCES[source.kind][0]} text={SOURCES[source.kind][1]} />
               </td>

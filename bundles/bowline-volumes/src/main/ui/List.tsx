@@ -9,9 +9,9 @@ import {
   many,
   Notice,
   PageHead,
-  ProblemNotice,
   sentence,
   StatusAge,
+  StatusProblem,
   useRole,
   useStatus,
   withLocalTimes,
@@ -34,7 +34,7 @@ export function List() {
         hint="Snapshots are copied to other hosts. If a host is lost, so are the changes since the newest copy."
         actions={<Link href="/config?setting=bowline.snapshots">Change the schedule</Link>}
       >
-        <ProblemNotice problem={failed} />
+        <StatusProblem problem={failed} />
         {!status && !failed && <Loading text="Reading the volumes" />}
         {status && claims.length === 0 && <p>There are no volumes. An application creates them when you install it.</p>}
         {status && claims.length > 0 && (
