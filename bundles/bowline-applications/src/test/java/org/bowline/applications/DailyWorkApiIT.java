@@ -99,10 +99,6 @@ class DailyWorkApiIT extends ModuleFixture {
         controller.close();
     }
 
-    private Applications.Proposal proposal(Action action) {
-        return applications.switchPods(action, shop, Optional.empty(), USER);
-    }
-
     private Applications.Proposal configure(String values) {
         var request = new ConfigureRequest(Optional.of(values), false, Optional.empty(), Optional.empty());
         return applications.configure(shop, request, USER);
@@ -114,7 +110,7 @@ class DailyWorkApiIT extends ModuleFixture {
     }
 
     private void run(Action action) throws IOException {
-        start(proposal(action));
+        start(switchPods(action));
         assertThat(awaitEnd()).isEmpty();
     }
 
@@ -186,16 +182,16 @@ class DailyWorkApiIT extends ModuleFixture {
         assertThat(whenScaled("cache")).isEqualTo("Retain");
         assertThat(nodeSelector()).hasSize(2);
         assertThat(read(CronJob.class, "active").getSpec().getSuspend()).isTrue();
-        assertThat(proposal(Action.RESTART).plan().refused())
+        assertThat(switchPods(Action.RESTART).plan().refused())
                 .get()
                 .matches(reason -> reason.is(ApplicationRefusals.STOPPED));
 
-        runUntilReady(proposal(Action.START));
+        runUntilReady(switchPods(Action.START));
 
         assertStarted();
         String uid = read(Pod.class, "db-0").getMetadata().getUid();
 
-        runUntilReady(proposal(Action.RESTART));
+        runUntilReady(switchPods(Action.RESTART));
 
         assertThat(read(Pod.class, "db-0").getMetadata().getUid()).isNotEqualTo(uid);
         assertThat(releases.of(shop)).hasSize(1);
@@ -250,8 +246,8 @@ class DailyWorkApiIT extends ModuleFixture {
         assertThat(awaitEnd()).contains("Cancelled", "stopped again");
         eventually(() -> assertThat(monitor.find("shop").health()).isEqualTo(Health.STOPPED));
         assertThat(monitor.find("shop").pods()).isEmpty();
-        assertThat(refusalCode(proposal(Action.START))).isEqualTo("application-change-incomplete");
-        assertThat(refusalCode(configure("mode: migrating"))).isEqualTo("application-hook-needs-start");
+        assertThat(refusalCode(switchPods(Action.START))).isEqualTo("application-change-incomplete");
+        assertThat(refusalCode(configure("mode: migrating"))).isEqualTo("application-needs-start");
 
         runUntilReady(rollback(false));
 

@@ -34,6 +34,7 @@ import org.bowline.api.plan.Approval;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.helm.Releases;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.operation.OperationSteps;
@@ -229,6 +230,10 @@ public abstract class ModuleFixture {
 
     protected Applications.Proposal rollback(boolean withData) throws IOException {
         return applications.rollback(shop, Optional.empty(), withData, Optional.empty(), USER);
+    }
+
+    protected Applications.Proposal switchPods(Action action) {
+        return applications.switchPods(action, shop, Optional.empty(), USER);
     }
 
     protected Applications.Proposal uninstall(String... erased) throws IOException {

@@ -17,11 +17,9 @@ import org.bowline.api.Refusal;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.applications.helm.Releases.Stored;
-import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.Task;
-import org.bowline.applications.status.PodRollout;
 import org.bowline.base.operation.Run;
 import org.bowline.base.trust.CodeKind;
 import org.bowline.base.trust.TrustRule;
@@ -113,27 +111,6 @@ class SafeguardsApiIT extends ModuleFixture {
 
         assertThat(finish(steps)).contains("Stopping the pods", "The data was not changed");
         assertThat(workload().require().isMarkedForDeletion()).isFalse();
-    }
-
-    @Test
-    void aStoppedApplicationStaysStoppedIfItsDataCannotBeRolledBack() throws IOException {
-        enableSnapshots();
-        complete(install(""));
-        complete(upgrade(""));
-        complete(applications.switchPods(Action.STOP, shop, Optional.empty(), USER));
-        snapshots.failure = Optional.of("A chunk is missing");
-
-        start(rollback(true));
-
-        assertThat(finish(steps)).contains("stopped again", "The data was not changed");
-        assertThat(releases.of(shop)).hasSize(2);
-        assertThat(workload().require().getMetadata().getAnnotations()).containsKey(PodRollout.STOPPED);
-
-        snapshots.failure = Optional.empty();
-        complete(rollback(true));
-
-        assertThat(applied()).containsEntry("version", "1.0.0");
-        assertThat(workload().require().getMetadata().getAnnotations()).doesNotContainKey(PodRollout.STOPPED);
     }
 
     @Test

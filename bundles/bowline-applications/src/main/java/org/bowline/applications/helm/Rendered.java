@@ -39,6 +39,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
 
     private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet", "DaemonSet");
     private static final String SIZE = "/spec/resources/requests/storage";
+    private static final String PARTITION = "/spec/updateStrategy/rollingUpdate/partition";
     private static final Pattern ORDINAL = Pattern.compile("-\\d+$");
     private static final int STRING_OVERHEAD = 100; // bytes, including its entry in a collection
     private static final int MAX_RESOURCES = 5000;
@@ -53,6 +54,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
      * @param namespace the object's namespace, or that of the release if it specifies none
      * @param hookEvents when Helm creates the object, such as {@code pre-upgrade}; empty if it is not a hook
      * @param unprobed whether one of its containers has no readiness probe, and so is ready as soon as it starts
+     * @param heldBack whether it is paused or has a partition, and so creates pods from its earlier template
      * @param template a hash of the pod template, including its images
      * @param images the images, as the chart writes them
      * @param claims the size of each claim that the object creates, by {@code namespace/name}. The claims of a
@@ -64,6 +66,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             String name,
             List<String> hookEvents,
             boolean unprobed,
+            boolean heldBack,
             int template,
             List<String> images,
             Map<String, String> claims,
@@ -168,6 +171,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
                         .path("containers")
                         .valueStream()
                         .anyMatch(container -> !container.hasNonNull("readinessProbe")),
+                object.at("/spec/paused").asBoolean() || object.at(PARTITION).asInt() > 0,
                 object.at("/spec/template").hashCode(),
                 images,
                 claims,

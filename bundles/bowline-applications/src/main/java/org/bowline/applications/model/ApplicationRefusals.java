@@ -20,8 +20,18 @@ public final class ApplicationRefusals {
             409,
             "The last change failed, and was not rolled back",
             "Configure, upgrade or roll back the application, which also starts it.");
-    public static final RefusalType HOOK_NEEDS_START = RefusalType.of(
-            "application-hook-needs-start",
+    public static final RefusalType REVISION_REQUIRED = RefusalType.of(
+            "application-revision-required",
+            409,
+            "This rollback needs a revision",
+            "Find the revision that belongs to the data with app:status --history, and pass it as --revision.");
+    public static final RefusalType LEFTOVER = RefusalType.of(
+            "application-leftover-object",
+            409,
+            "This change would leave an object of a failed change behind",
+            "Roll the application back first, or use a version and values that include the object.");
+    public static final RefusalType NEEDS_START = RefusalType.of(
+            "application-needs-start",
             409,
             "This change cannot be made while the application is stopped",
             "Start the application first. If the installed version must not run on the current data, uninstall the application, which keeps its volumes and values, and install the version that you want.");

@@ -159,8 +159,9 @@ public final class OperationSteps implements StepAction<Task> {
             secret.restore(kubernetes.api(), task.release());
         }
         deleteHooks(task, data.get().preparation().hooks(), attempt);
+        workloadSwitch.handOver(installed(state), attempt);
         try {
-            runHelm(task, data.get(), state.currentRevision(releases), unblocking(task, attempt));
+            runHelm(task, data.get(), state, unblocking(task, attempt));
             return Outcome.next(task.at(Phase.VERIFY));
         } catch (HelmException e) {
             rethrowIfTransient(e);
@@ -172,11 +173,11 @@ public final class OperationSteps implements StepAction<Task> {
         new Workloads(kubernetes.api()).deleteHooks(hooks, ignoringLostPods(task, attempt));
     }
 
-    private void runHelm(Task task, OperationData data, Revision current, StepAttempt attempt) throws IOException {
+    private void runHelm(Task task, OperationData data, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         Definitions definitions = new Definitions(kubernetes.api(), attempt);
         if (request.action() == Action.ROLLBACK) {
-            definitions.keep(current.rendered());
+            definitions.keep(state.newestReadable(releases).rendered()); // Helm compares with it, even if it failed
             helm.rollback(
                     task.release(),
                     request.target(),
@@ -191,7 +192,7 @@ public final class OperationSteps implements StepAction<Task> {
         var guard = new Confinement(kubernetes.api(), task).guard(data);
         definitions.apply(
                 helm, input, request.fallback() > 0, data.preparation().definitions(), guard);
-        definitions.keep(current.rendered()); // afterwards, because applying can remove that annotation
+        definitions.keep(installed(state)); // afterwards, because applying can remove that annotation
         if (request.action() == Action.INSTALL) {
             helm.install(input, guard, request.timeout(), attempt);
         } else {
@@ -203,6 +204,7 @@ public final class OperationSteps implements StepAction<Task> {
         if (state.deployed() <= task.request().base()) { // after an etcd restore, for example
             return Outcome.failed("The new revision is missing from Kubernetes");
         }
+        workloadSwitch.start(installed(state), attempt); // Helm has started only the objects whose fields it owns
         List<String> pending = awaitRollout(task, state.currentRevision(releases), attempt);
         return pending.isEmpty()
                 ? Outcome.next(task.at(Phase.RECORD))
@@ -236,9 +238,10 @@ public final class OperationSteps implements StepAction<Task> {
     private String undoChange(Task task, ReleaseState state, StepAttempt attempt) throws IOException {
         Request request = task.request();
         boolean restored = request.restoresData() && volumes.cancelRestore(task, attempt);
+        Revision applied = state.newestReadable(releases);
         if (request.stopped()) {
-            Rendered applied = releases.read(state.revisions().get(0)).rendered();
-            return workloadSwitch.stopAgain(task, applied, attempt) + request.describeDataAfterFailure(restored);
+            return workloadSwitch.stopAgain(task, applied, state.newest(), attempt)
+                    + request.describeDataAfterFailure(restored);
         }
         int matchingData = restored ? request.target() : request.fallback();
         Optional<Stored> stored = state.revisions().stream()
@@ -255,10 +258,7 @@ public final class OperationSteps implements StepAction<Task> {
         }
         claims.retain(state.application().claims(), attempt);
         claims.rebind(previous.rendered().claims().keySet(), attempt);
-        if (releases.isReadable(state.revisions().get(0))) {
-            new Definitions(kubernetes.api(), attempt)
-                    .keep(releases.read(state.revisions().get(0)).rendered());
-        }
+        new Definitions(kubernetes.api(), attempt).keep(applied.rendered());
         helm.rollback(
                 task.release(),
                 previous.number(),

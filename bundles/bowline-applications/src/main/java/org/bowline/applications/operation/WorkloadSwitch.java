@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Rendered.Resource;
+import org.bowline.applications.helm.Revision;
 import org.bowline.applications.helm.ServerObjects;
 import org.bowline.applications.helm.ServerObjects.Reply;
 import org.bowline.applications.state.Phase;
@@ -31,7 +32,7 @@ record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter
             case STOP -> {
                 return stop(task, chart, Phase.RECORD, attempt);
             }
-            case START -> patchForHelm(chart, WorkloadPatches::start, attempt);
+            case START -> start(chart, attempt);
             case RESTART -> {
                 ObjectNode restart = WorkloadPatches.restart(request.startedAt().toString());
                 patch(chart.workloads(), RESTART_MANAGER, object -> Optional.of(restart), attempt);
@@ -44,18 +45,36 @@ record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter
                 : Outcome.failed(troubleshooter.explainRollout(task, pending));
     }
 
+    /** Starts whatever is stopped, without waiting for its pods. */
+    void start(Rendered chart, StepAttempt attempt) throws IOException {
+        patchForHelm(chart, WorkloadPatches::start, attempt);
+    }
+
+    /** Performs the {@link FieldHandover}, which a cancelled stop or start may have left out. */
+    void handOver(Rendered chart, StepAttempt attempt) throws IOException {
+        patch(chart.stoppable(), FieldHandover.MANAGER, FieldHandover::toHelm, attempt);
+    }
+
     /** Stops the workloads, and continues with the next phase once their pods are gone. */
     Outcome<Task> stop(Task task, Rendered chart, Phase next, StepAttempt attempt) throws IOException {
         List<String> running = stopAndAwait(task, chart, attempt);
         return running.isEmpty() ? Outcome.next(task.at(next)) : Outcome.failed(NOT_STOPPED + running.get(0));
     }
 
-    /** Stops what a failed change has started, and returns a sentence that describes the result. */
-    String stopAgain(Task task, Rendered chart, StepAttempt attempt) throws IOException {
-        List<String> running = stopAndAwait(task, chart, attempt);
-        return running.isEmpty()
+    /**
+     * Stops what a failed change has started, and returns a sentence that describes the result.
+     *
+     * @param readable the newest revision that can be read
+     * @param newest the number of the newest revision
+     */
+    String stopAgain(Task task, Revision readable, int newest, StepAttempt attempt) throws IOException {
+        List<String> running = stopAndAwait(task, readable.rendered(), attempt);
+        String result = running.isEmpty()
                 ? "The application was stopped again, and not rolled back"
                 : NOT_STOPPED + running.get(0);
+        return readable.number() == newest
+                ? result
+                : result + ". Revision " + newest + " cannot be read, so any workloads that it added may still run";
     }
 
     /** Returns what still has pods after the timeout. */
@@ -73,7 +92,7 @@ record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter
     private void patchForHelm(Rendered chart, Function<JsonNode, Optional<ObjectNode>> change, StepAttempt attempt)
             throws IOException {
         patch(chart.stoppable(), FieldHandover.MANAGER, change, attempt);
-        patch(chart.stoppable(), FieldHandover.MANAGER, FieldHandover::toHelm, attempt);
+        handOver(chart, attempt);
     }
 
     /** Skips the objects that do not exist. */

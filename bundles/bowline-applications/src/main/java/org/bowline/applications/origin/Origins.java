@@ -20,6 +20,7 @@ import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Task;
+import org.bowline.applications.status.PodRollout;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -72,7 +73,7 @@ public final class Origins implements VolumeUser {
 
     /**
      * Like {@link #confirm}, but without a confirmed plan. Data keeps its origin if it is ahead of the release, or was
-     * restored with other passwords.
+     * restored with other passwords or while the application is stopped.
      */
     public void update(ReleaseState state) throws IOException {
         assign(state, false);
@@ -124,6 +125,10 @@ public final class Origins implements VolumeUser {
         }
         if (!OriginRules.isRestored(volume, state, data.requireVolumes().originsInUse())) {
             return true;
+        }
+        PodRollout pods = new PodRollout(kubernetes.state(), kubernetes.nodes(), revision.rendered());
+        if (state.isUnreverted() || pods.hasStoppedWorkloads()) {
+            return false; // the installed version has not taken over the restored data
         }
         // The running version migrates restored data, but cannot be expected to change the passwords in it.
         Optional<KeptValues> kept = store.get(origin.id());

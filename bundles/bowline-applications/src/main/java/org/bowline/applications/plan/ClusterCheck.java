@@ -106,6 +106,35 @@ public final class ClusterCheck {
         return checked;
     }
 
+    /**
+     * Refuses an upgrade that would orphan an object of a failed change. Helm deletes only what the deployed revision
+     * declares, whereas a rollback starts from the newest one.
+     */
+    void checkLeftovers(PlanBuilder plan, ReleaseState state, Rendered to) throws IOException {
+        if (!state.isUnreverted()) {
+            return;
+        }
+        ServerObjects server = new ServerObjects(kubernetes.api());
+        for (Releases.Stored stored : state.revisions()) {
+            if (stored.number() <= plan.from().number() || !releases.isReadable(stored)) {
+                continue;
+            }
+            Rendered failed = releases.read(stored).rendered();
+            releases.forEachObject(stored, object -> {
+                ObjectKey key = object.key();
+                boolean dropped =
+                        failed.declares(key) && !plan.from().rendered().declares(key) && !to.declares(key);
+                boolean keptAnyway = key.kind().equals(ObjectKey.DEFINITION);
+                if (dropped && !keptAnyway && server.exists(object.apiVersion(), key)) {
+                    String name = DisplayName.sanitise(key.kind() + " " + key.name(), DryRun.MAX_MESSAGE);
+                    plan.refuse(
+                            ApplicationRefusals.LEFTOVER,
+                            "The failed revision " + stored.number() + " created the " + name);
+                }
+            });
+        }
+    }
+
     /** Only the images of templates are pinned, and compared with the signature. */
     private static void refuseImages(PlanBuilder plan, List<Resource> inDirectory) {
         for (Resource object : inDirectory) {

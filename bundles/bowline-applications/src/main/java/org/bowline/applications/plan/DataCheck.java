@@ -1,6 +1,7 @@
 package org.bowline.applications.plan;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,17 +92,39 @@ public final class DataCheck {
                         "%s: %s is not a reachable node, so the volume's pods cannot start. First bring that host back into the cluster, or move or restore the volume"
                                 .formatted(volume.claimName(), volume.hostName()));
             }
-            Optional<Origin> origin = volume.origin();
-            if (origin.isPresent()
-                    && (adopted
-                            || OriginRules.isAhead(origin.get(), state)
-                            || OriginRules.isRestored(volume, state, originsInUse))) {
-                origins.compare(origin.get(), to).forEach(text -> plan.warn(volume.claimName() + ": " + text));
-            } else if (adopted) {
-                plan.warn(volume.claimName()
-                        + ": The version and the passwords that the data was written with are unknown");
+            if (adopted || hasOtherData(volume, state, originsInUse)) {
+                compare(volume, to).forEach(plan::warn);
             }
         }
+    }
+
+    /** Describes how the installed revision differs from those that wrote its data, for example after a restore. */
+    List<String> mismatches(ReleaseState state, Revision installed) throws IOException {
+        List<String> found = new ArrayList<>();
+        Set<String> originsInUse = volumes().originsInUse();
+        for (Volume volume : volumes().current()) {
+            if (installed.rendered().hasClaim(volume.claim()) && hasOtherData(volume, state, originsInUse)) {
+                found.addAll(compare(volume, installed));
+            }
+        }
+        return found;
+    }
+
+    private static boolean hasOtherData(Volume volume, ReleaseState state, Set<String> originsInUse) {
+        return volume.origin()
+                        .filter(origin -> OriginRules.isAhead(origin, state))
+                        .isPresent()
+                || OriginRules.isRestored(volume, state, originsInUse);
+    }
+
+    private List<String> compare(Volume volume, Revision revision) throws IOException {
+        Optional<Origin> origin = volume.origin();
+        List<String> differences = origin.isPresent()
+                ? origins.compare(origin.get(), revision)
+                : List.of("The version and the passwords that the data was written with are unknown");
+        return differences.stream()
+                .map(text -> volume.claimName() + ": " + text)
+                .toList();
     }
 
     /** After an etcd restore, the snapshot before an upgrade can have the data of a later revision. */

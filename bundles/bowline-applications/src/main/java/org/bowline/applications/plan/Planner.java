@@ -147,6 +147,7 @@ public final class Planner {
         Rendered expected = rendered.withPasswordsOf(restored);
         boolean stopped = isStopped(state, plan.from());
         check(plan, state, new Revision(0, source.name(), source.version(), "", "", values, expected), stopped);
+        cluster.checkLeftovers(plan, state, rendered);
         data.describeValues(plan, state);
         String snapshot = action.isHelmUpgrade() ? planSnapshot(plan, state) : "";
         Allowance allowance = cluster.checkPrivileges(plan, state, checked.privileges(), rendered, values);
@@ -277,6 +278,9 @@ public final class Planner {
         Preconditions.checkInstalled(action, state);
         Revision current = state.currentRevision(releases);
         Plan.Builder plan = SwitchPlan.of(action, state, current, rollout(current));
+        if (action == Action.START) {
+            data.mismatches(state, current).forEach(plan::warning);
+        }
         for (String title : data.runningReplacements(state.application(), current)) {
             plan.refuse(new Reason(ApplicationRefusals.BUSY, "\"" + title + "\" is running"));
         }
@@ -322,7 +326,7 @@ public final class Planner {
             plan.refuse(Refusal.STARTING, "This node's view of the cluster is out of date");
         }
         if (stopped) {
-            StoppedCheck.check(plan, to.rendered());
+            StoppedCheck.check(plan, rollout(plan.from()), to.rendered());
         }
         images.check(plan, to.rendered().images(), kubernetes.nodes(), occupied);
         cluster.checkRequirements(plan, to.rendered());

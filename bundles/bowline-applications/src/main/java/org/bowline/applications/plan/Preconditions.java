@@ -1,5 +1,6 @@
 package org.bowline.applications.plan;
 
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -31,9 +32,21 @@ final class Preconditions {
         }
     }
 
-    /** Returns the revision that a rollback restores: the requested one, or else the previous successful one. */
+    /**
+     * Returns the revision that a rollback restores: the requested one, or else the previous successful one. After a
+     * failure that was not rolled back, that may be the very revision that the user had tried to leave.
+     */
     static Stored rollbackTarget(ReleaseState state, Optional<Integer> requested) throws RefusedException {
-        for (Stored revision : state.restorable()) {
+        List<Stored> restorable = state.restorable();
+        if (requested.isEmpty() && state.isUnreverted() && restorable.size() > 1) {
+            throw new RefusedException(
+                    ApplicationRefusals.REVISION_REQUIRED,
+                    "The last change of %s failed, and its data may not suit the last successful revision, %d"
+                            .formatted(
+                                    state.application().release().name(),
+                                    restorable.get(0).number()));
+        }
+        for (Stored revision : restorable) {
             if (requested.isEmpty() || requested.get() == revision.number()) {
                 return revision;
             }

@@ -107,17 +107,27 @@ public record Application(
                 .findFirst();
     }
 
-    /** Returns whether a revision is left from a failure that was not rolled back; see {@link Request#stopped}. */
+    /**
+     * Returns whether a revision is left from a failure that was not rolled back; see {@link Request#stopped}. That
+     * includes the revision whose data a failed rollback may have replaced before Helm ran.
+     */
     public boolean isUnreverted(int revision) {
-        return creatorOf(revision)
-                .filter(creator -> !creator.succeeded() && creator.request().stopped())
-                .isPresent();
+        boolean mayHaveOtherData = history().stream()
+                .takeWhile(one -> !one.succeeded())
+                .map(Finished::request)
+                .anyMatch(request -> request.stopped() && request.restoresData() && request.base() == revision);
+        return mayHaveOtherData
+                || creatorOf(revision)
+                        .filter(creator ->
+                                !creator.succeeded() && creator.request().stopped())
+                        .isPresent();
     }
 
-    /** Returns the name of the snapshot that was taken when a successful upgrade replaced a revision. */
+    /** Returns the name of the snapshot that was taken when an upgrade replaced a revision and was not rolled back. */
     public Optional<String> lastSnapshotOf(int revision) {
         return history().stream()
-                .filter(one -> one.succeeded() && !one.revisions().isEmpty())
+                .filter(one -> one.succeeded() || one.request().stopped())
+                .filter(one -> !one.revisions().isEmpty())
                 .map(Finished::request)
                 .filter(request -> request.base() >= revision)
                 .min(Comparator.comparing(Request::base))

@@ -44,7 +44,7 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
                 .orElse(0);
     }
 
-    /** Returns whether the objects are as a failed change has left them, so that they may mix two revisions. */
+    /** Returns whether a failed change may have left objects or data that belong to different revisions. */
     public boolean isUnreverted() {
         return application.isUnreverted(newest());
     }
@@ -76,6 +76,16 @@ public record ReleaseState(Application application, List<Releases.Stored> revisi
     public Revision currentRevision(Releases releases) throws IOException {
         Optional<Releases.Stored> current = current();
         return current.isPresent() ? releases.read(current.get()) : Revision.NONE;
+    }
+
+    /** Reads the newest revision that is neither corrupt nor too large, or returns {@link Revision#NONE}. */
+    public Revision newestReadable(Releases releases) throws IOException {
+        for (Releases.Stored revision : revisions) {
+            if (releases.isReadable(revision)) {
+                return releases.read(revision);
+            }
+        }
+        return Revision.NONE;
     }
 
     /**

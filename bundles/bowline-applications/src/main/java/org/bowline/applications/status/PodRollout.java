@@ -69,6 +69,23 @@ public final class PodRollout {
                 .anyMatch(WorkloadProgress::stopped);
     }
 
+    /**
+     * Returns whether a workload is {@linkplain Resource#heldBack held back}, although the chart does not ask for that.
+     */
+    public boolean isHeldBackManually(ObjectKey key) {
+        return chart.workloads().stream()
+                .filter(workload -> workload.key().equals(key) && !workload.heldBack())
+                .anyMatch(workload -> isPaused(workload) || hasPartition(workload));
+    }
+
+    private boolean hasPartition(Resource workload) {
+        return workload.kind().equals("StatefulSet")
+                && cluster.statefulSets()
+                        .get(workload.namespace(), workload.name())
+                        .filter(set -> WorkloadProgress.partition(set) > 0)
+                        .isPresent();
+    }
+
     /** Describes what has not stopped yet, in one sentence each. Pods on a lost host stop when it returns. */
     public List<String> stillRunning() {
         if (cluster.isStale()) {

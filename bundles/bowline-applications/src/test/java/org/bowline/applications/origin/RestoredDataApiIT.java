@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.bowline.applications.ModuleFixture;
 import org.bowline.applications.helm.Releases;
+import org.bowline.applications.model.Action;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.api.Origin;
@@ -82,6 +83,24 @@ class RestoredDataApiIT extends ModuleFixture {
         restoreFirstAt(Instant.now());
 
         assertThat(origin().version()).isEqualTo("2.0.0");
+    }
+
+    @Test
+    void restoredDataKeepsItsVersionUntilAStoppedApplicationStarts() throws IOException {
+        String warning = "rows: Version 2.0.0 will run on the data of version 1.0.0";
+        complete(upgrade(""));
+        complete(switchPods(Action.STOP));
+        restoreFirstAt(Instant.now());
+
+        assertThat(origin()).isEqualTo(first);
+        assertThat(upgrade("").plan().warnings()).contains(warning);
+        assertThat(switchPods(Action.START).plan().warnings()).contains(warning);
+
+        complete(switchPods(Action.START));
+        origins.updateIdle(SERVER.state());
+
+        assertThat(origin().version()).isEqualTo("2.0.0");
+        assertThat(switchPods(Action.START).plan().warnings()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.bowline.applications.Fixtures.HOST;
 import static org.bowline.applications.Fixtures.NEW;
 import static org.bowline.applications.Fixtures.revision;
 import static org.bowline.applications.Fixtures.rolledBack;
+import static org.bowline.applications.Fixtures.stoppedAgain;
 import static org.bowline.applications.Fixtures.stored;
 import static org.bowline.applications.Fixtures.volume;
 
@@ -23,7 +24,9 @@ import org.bowline.api.plan.Plan;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.state.ReleaseState;
+import org.bowline.applications.status.PodRollout;
 import org.bowline.applications.values.Values;
+import org.bowline.kubernetes.client.api.ClusterState;
 import org.bowline.volumes.api.Volumes.Volume;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,6 +140,39 @@ class PlanTest {
         assertThat(Preconditions.rollbackTarget(INSTALLED, Optional.of(1)).number())
                 .isOne();
         assertRefused(ApplicationRefusals.NO_REVISION, () -> Preconditions.rollbackTarget(INSTALLED, Optional.of(3)));
+    }
+
+    @Test
+    void aRollbackAfterAFailureThatWasNotRolledBackNeedsARevisionUnlessThereIsOnlyOne() throws RefusedException {
+        ReleaseState ambiguous = new ReleaseState(NEW.finish(stoppedAgain(2)), INSTALLED.revisions());
+        ReleaseState clear =
+                new ReleaseState(NEW.finish(stoppedAgain(1)), List.of(stored(2, "failed"), stored(1, "deployed")));
+
+        assertRefused(
+                ApplicationRefusals.REVISION_REQUIRED, () -> Preconditions.rollbackTarget(ambiguous, Optional.empty()));
+        assertThat(Preconditions.rollbackTarget(ambiguous, Optional.of(2)).number())
+                .isEqualTo(2);
+        assertThat(Preconditions.rollbackTarget(clear, Optional.empty()).number())
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "StatefulSet, 'updateStrategy: {rollingUpdate: {partition: 1}}', 1",
+        "StatefulSet, 'updateStrategy: {rollingUpdate: {partition: 0}}', 0",
+        "Deployment, 'paused: true', 1",
+        "Deployment, 'paused: false', 0"
+    })
+    void aStoppedWorkloadIsNotChangedIfItWouldStartItsEarlierTemplate(String kind, String spec, int refusals) {
+        String workload = "{kind: %s, metadata: {name: db}, spec: {%s}}".formatted(kind, spec);
+        PodRollout installed =
+                new PodRollout(ClusterState.of(), List.of(), builder.from().rendered());
+
+        StoppedCheck.check(builder, installed, revision(workload).rendered());
+
+        assertThat(plan(builder).missing())
+                .hasSize(refusals)
+                .allMatch(one -> one.reason().is(ApplicationRefusals.NEEDS_START));
     }
 
     @Test

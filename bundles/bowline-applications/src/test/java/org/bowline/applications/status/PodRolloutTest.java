@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bowline.applications.Fixtures;
 import org.bowline.applications.helm.Rendered;
+import org.bowline.base.application.ObjectKey;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,22 @@ class PodRolloutTest {
                 workload(Deployment.class, "replicas: 4, paused: true", "replicas: 4, availableReplicas: 4");
 
         assertThat(pending(paused)).singleElement().asString().contains("paused");
+    }
+
+    @Test
+    void aPauseOrAPartitionThatTheChartLacksWasSetManually() {
+        ObjectKey deployment = new ObjectKey("Deployment", "shop", "db");
+        ObjectKey set = new ObjectKey("StatefulSet", "shop", "db");
+        Deployment paused = workload(Deployment.class, "paused: true", "replicas: 0");
+        StatefulSet partitioned = statefulSet("{type: RollingUpdate, rollingUpdate: {partition: 1}}", 0, 0);
+        var pausing = Fixtures.revision("{kind: Deployment, metadata: {name: db}, spec: {paused: true}}");
+
+        assertThat(rollout("Deployment", paused).isHeldBackManually(deployment)).isTrue();
+        assertThat(rollout("StatefulSet", partitioned).isHeldBackManually(set)).isTrue();
+        assertThat(rollout("StatefulSet", statefulSet(ROLLING, 0, 0)).isHeldBackManually(set))
+                .isFalse();
+        assertThat(new PodRollout(ClusterState.of(paused), NODES, pausing.rendered()).isHeldBackManually(deployment))
+                .isFalse();
     }
 
     @Test
