@@ -159,7 +159,7 @@ const isReady = (clusters: Clusters | null) => clusters?.cluster?.state === 'run
 
 function installApplication(state: State, uploads: ContentItem[], applications: AreaSummary['state']): Step {
   const title = 'Install an application';
-  if (applications === 'busy') return { title, state: 'busy', text: 'The application is starting.' };
+  if (applications === 'busy') return { title, state: 'busy', text: 'An application is starting or changing.' };
   if (applications !== 'none' && applications !== 'unknown') {
     return { title, state: 'done', text: <Link href="/applications">Open the Applications page</Link> };
   }

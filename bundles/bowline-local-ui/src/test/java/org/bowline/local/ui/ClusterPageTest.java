@@ -253,7 +253,7 @@ class ClusterPageTest extends PageTest {
         assertThat(browser.has("Set up backups")).isTrue();
 
         reportAreas("busy", "none");
-        browser.open("/").see("3 of 5 steps are done", "The application is starting");
+        browser.open("/").see("3 of 5 steps are done", "An application is starting or changing");
 
         reportAreas("ok", "ok");
         browser.open("/").see("Topology", "A label");
