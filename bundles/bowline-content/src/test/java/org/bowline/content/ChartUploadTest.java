@@ -26,6 +26,7 @@ import org.bowline.api.content.Uploads;
 import org.bowline.base.json.Json;
 import org.bowline.content.image.StoredImages;
 import org.bowline.testkit.TestImages;
+import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
 
 /** Tests that Helm charts are served as OCI artifacts, whether they are uploaded alone or in a Zarf package. */
@@ -139,6 +140,52 @@ class ChartUploadTest extends ContentSiteFixture {
                 .isEqualTo("""
                 {"name":"Web","version":"1.0.0+build.7","appVersion":"1.10","description":"Gr\\u00FC\\u00DFe",\
                 "deprecated":true,"annotations":{"deprecated":"true"},"dependencies":[{"name":"db","enabled":false}]}""");
+    }
+
+    /** Packs a chart as tar does: with directories, and here with a large subchart before {@code Chart.yaml}. */
+    private static byte[] packedByTar(String prefix) {
+        return new TestTar()
+                .member("./", '5', new byte[0])
+                .member(prefix + "charts/", '5', new byte[0])
+                .file(prefix + "charts/cache.tgz", Site.random(1 << 20, 1))
+                .file(prefix + "charts/db/Chart.yaml", "name: db\nversion: 2.0.0".getBytes(UTF_8))
+                .file(prefix + "Chart.yaml", WEB.getBytes(UTF_8))
+                .end();
+    }
+
+    @Test
+    void aChartIsRecognisedWhereverHelmFindsItsChartYaml() throws Exception {
+        for (String prefix : List.of("web/", "./", "web/./", "web\\")) {
+            byte[] chart = TestImages.gzip(packedByTar(prefix));
+
+            CatalogItem item = upload(chart);
+
+            assertThat(item.kind()).as(prefix).isEqualTo(Kind.CHART);
+            assertThat(item.images()).flatMap(Image::names).containsExactly("bowline.local/charts/web:1.0.0");
+            assertThat(layer(item)).isEqualTo(chart);
+        }
+    }
+
+    @Test
+    void anArchiveThatHelmRejectsGetsTheCommandToPackIt() throws Exception {
+        for (byte[] archive : List.of(
+                TestImages.gzip(packedByTar("./web/")), TestImages.gzip(packedByTar("")), packedByTar("web/"))) {
+            CatalogItem item = upload(archive);
+
+            assertThat(item.kind()).isEqualTo(Kind.FILE);
+            assertThat(item.note()).contains("helm package");
+        }
+    }
+
+    @Test
+    void aChartYamlDoesNotHideTheImagesOfAnArchive() throws Exception {
+        TestImages images = new TestImages();
+        images.list("quay.io/app:1", images.image("amd64", TestImages.layer(10, 1)));
+        Map<String, byte[]> files = new TreeMap<>(images.layout("images/"));
+        files.put("README", new byte[1]);
+        files.put("chart/Chart.yaml", WEB.getBytes(UTF_8));
+
+        assertThat(upload(TestImages.gzip(TestImages.tar(files))).kind()).isEqualTo(Kind.IMAGE);
     }
 
     @Test

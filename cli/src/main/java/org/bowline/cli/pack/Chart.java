@@ -306,7 +306,7 @@ final class Chart {
         Path file = workspace.newFile();
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             TarWriter tar = new TarWriter(out);
-            // As in Helm's own archives, Chart.yaml comes first, which is how an uploaded chart is recognised.
+            // As in Helm's own archives, Chart.yaml comes first. An agent searches only the start of a chart for it.
             for (String path : files.keySet().stream()
                     .sorted(Comparator.comparing(one -> !one.matches("[^/]+/Chart\\.yaml")))
                     .toList()) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.model.ApplicationRefusals;
+import org.bowline.base.application.ChartPaths;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
 
@@ -33,7 +34,7 @@ public record ChartFiles(byte[] archive, String values, String schema) {
             TarReader tar = new TarReader(in, problem -> new IOException("the archive " + problem));
             for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
                 TarReader.Entry entry = next.get();
-                String name = entry.path().substring(entry.path().indexOf('/') + 1);
+                String name = ChartPaths.inChart(entry.path());
                 boolean wanted = name.equals("values.yaml") || name.equals("values.schema.json");
                 if (entry.offset() + entry.size() > MAX_UNPACKED || (wanted && entry.size() > MAX_FILE)) {
                     throw new IOException("it is too large when unpacked");

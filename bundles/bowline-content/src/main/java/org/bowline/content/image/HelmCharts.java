@@ -22,6 +22,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.application.ChartPaths;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.json.Json;
 import org.bowline.base.yaml.YamlException;
@@ -39,8 +40,8 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 public final class HelmCharts {
 
-    /** Matches the path of a chart's own {@code Chart.yaml}, but not that of a subchart. */
-    public static final Pattern CHART_YAML = Pattern.compile("[^/]++/Chart\\.yaml");
+    /** The decompressed bytes in which to search for {@code Chart.yaml}. {@code helm package} puts it first. */
+    public static final int MAX_SEARCH = 8 << 20;
 
     private static final String CONFIG = "application/vnd.cncf.helm.config.v1+json";
     private static final String LAYER = "application/vnd.cncf.helm.chart.content.v1.tar+gzip";
@@ -51,7 +52,6 @@ public final class HelmCharts {
 
     private static final Set<String> TRUE = Set.of("true", "yes", "y", "on");
     private static final int MAX_CHART = 100 << 20; // bytes; Helm's own limit for a decompressed chart
-    private static final int MAX_SEARCH = 8 << 20; // decompressed bytes; helm package puts Chart.yaml first
     private static final int MAX_YAML = 512 << 10; // bytes; annotations for Artifact Hub can be long
     private static final int MAX_METADATA = 4 << 20; // bytes per archive: the YAML parsed plus the JSON retained
     private static final int MAX_PATH = 100; // characters; avoids copying a huge key for each of its children
@@ -65,6 +65,12 @@ public final class HelmCharts {
     HelmCharts(ArchiveFiles files, Consumer<String> skipped) {
         this.files = files;
         this.skipped = skipped;
+    }
+
+    /** Returns whether a member is the chart's own {@code Chart.yaml}, and not that of a subchart. */
+    public static boolean isChartYaml(TarReader.Entry member) {
+        return member.type() == TarReader.Type.FILE
+                && ChartPaths.inChart(member.path()).equals("Chart.yaml");
     }
 
     /** Adds a chart to the map, keyed by digest. An unreadable chart is skipped, because the rest is still useful. */
@@ -107,7 +113,7 @@ public final class HelmCharts {
                         OuterCompression.open(ArchiveFiles.shown(chart), chart.head(), in, Long.MAX_VALUE)) {
             TarReader tar = new TarReader(new LimitedInput(plain, MAX_SEARCH), problem -> invalid(chart, problem));
             for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
-                if (CHART_YAML.matcher(next.get().path()).matches()) {
+                if (isChartYaml(next.get())) {
                     require(next.get().size() <= MAX_YAML, chart, "has a Chart.yaml larger than 512 KiB");
                     countMetadata(chart, next.get().size());
                     return YamlParser.parse(budget.read(tar.content(), MAX_YAML), budget)

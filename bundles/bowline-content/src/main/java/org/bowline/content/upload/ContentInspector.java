@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -16,6 +18,7 @@ import org.bowline.api.content.Images;
 import org.bowline.api.content.Kind;
 import org.bowline.base.archive.TarReader;
 import org.bowline.content.catalog.ContentSlice;
+import org.bowline.content.image.HelmCharts;
 import org.bowline.content.image.ImageArchive;
 import org.bowline.content.image.ImageDetector;
 import org.bowline.content.image.KubernetesBundleVerifier;
@@ -36,7 +39,11 @@ final class ContentInspector {
     private static final Logger LOG = LoggerFactory.getLogger(ContentInspector.class);
     private static final long MAX_SEARCH = 2L << 30; // decompressed bytes to search for images; takes a few seconds
     private static final long MIN_DECOMPRESSED = 32L << 20; // bytes allowed regardless of the compression ratio
-    private static final int MAX_PROVIDER_SEARCH = 200; // members
+    private static final int MAX_PLAIN_SEARCH = 200; // members; skipping one in an uncompressed archive takes a seek
+
+    // Where these files are in an archive that was packed in the wrong way.
+    private static final Pattern PROVIDER_YAML = Pattern.compile("(\\./)?provider\\.yaml");
+    private static final Pattern CHART_YAML = Pattern.compile("(\\./)?([^/]++/)?Chart\\.yaml");
 
     private final DiskContentStore store;
     private final Images images;
@@ -49,8 +56,8 @@ final class ContentInspector {
     /**
      * The result of inspecting a file.
      *
-     * @param note why an apparent image archive or provider is being treated as an ordinary file, or why a chart is not
-     *     served; usually empty
+     * @param note why an apparent image archive, chart or provider is being treated as an ordinary file, or why a chart
+     *     is not served; usually empty
      * @param decompressed the decompressed archive or completed package that replaces the uploaded file in the catalog,
      *     with this name and size
      */
@@ -93,7 +100,7 @@ final class ContentInspector {
             head = in.readNBytes(FileTypeDetector.LENGTH);
         }
         if (FileTypeDetector.kind(head) == Kind.CHART) {
-            return verify(name, head, size, bytes, Optional.empty());
+            return chart(name, size, bytes);
         }
         if (FileTypeDetector.isKubernetesBundle(head)) {
             return index(name, head, size, bytes, target);
@@ -105,7 +112,7 @@ final class ContentInspector {
         }
         Optional<String> layout = findLayout(name, head, size, bytes);
         if (layout.isEmpty()) {
-            return Identified.withoutImages(name, size, Kind.FILE, providerNote(head, bytes));
+            return withoutLayout(name, head, size, bytes);
         }
         String reason =
                 name + " looks like an image archive, but has no index.json or manifest.json that lists an image";
@@ -145,26 +152,45 @@ final class ContentInspector {
         }
     }
 
-    /** Explains why an archive with a misplaced {@code provider.yaml} is not a provider, or returns an empty string. */
-    private static String providerNote(byte[] head, ImageArchive.Source bytes) throws IOException {
-        try (InputStream in = OuterCompression.isCompressed(head)
-                ? new ByteArrayInputStream(OuterCompression.peek(head, FileTypeDetector.PEEKED))
-                : bytes.open(0)) {
-            TarReader tar = new TarReader(in, problem -> new RefusedException(Refusal.ARCHIVE_INVALID, problem));
-            for (int count = 0; count < MAX_PROVIDER_SEARCH; count++) {
-                Optional<TarReader.Entry> entry = tar.nextEntry();
-                if (entry.isEmpty()) {
-                    break;
-                }
-                if (entry.get().path().matches("(\\./)?provider\\.yaml")) {
-                    return "This archive is not a provider. To create one, run: tar -cf NAME provider.yaml FILES"
-                            + " (uncompressed, and without a ./ prefix).";
+    /** Identifies an archive without images. A chart that tar has packed has its files in any order. */
+    private static Identified withoutLayout(String name, byte[] head, long size, ImageArchive.Source bytes)
+            throws IOException {
+        if (OuterCompression.isCompressed(head) && hasMember(name, head, bytes, HelmCharts::isChartYaml)) {
+            return chart(name, size, bytes);
+        }
+        String note = "";
+        if (hasMember(
+                name,
+                head,
+                bytes,
+                member -> PROVIDER_YAML.matcher(member.path()).matches())) {
+            note = "This archive is not a provider. To create one, run: tar -cf NAME provider.yaml FILES"
+                    + " (uncompressed, and without a ./ prefix).";
+        } else if (hasMember(
+                name, head, bytes, member -> CHART_YAML.matcher(member.path()).matches())) {
+            note = "This archive has a Chart.yaml, but Helm cannot install it. To create a chart, run"
+                    + " \"helm package DIR\" or \"tar -czf NAME.tgz -C DIR .\".";
+        }
+        return Identified.withoutImages(name, size, Kind.FILE, note);
+    }
+
+    /** Searches the start of an archive, which may be compressed. */
+    private static boolean hasMember(
+            String name, byte[] head, ImageArchive.Source bytes, Predicate<TarReader.Entry> wanted) throws IOException {
+        boolean compressed = OuterCompression.isCompressed(head);
+        try (InputStream in = bytes.open(0);
+                InputStream plain = compressed ? OuterCompression.open(name, head, in, HelmCharts.MAX_SEARCH) : in) {
+            TarReader tar = new TarReader(plain, problem -> new RefusedException(Refusal.ARCHIVE_INVALID, problem));
+            for (int count = 0; count < (compressed ? Integer.MAX_VALUE : MAX_PLAIN_SEARCH); count++) {
+                Optional<TarReader.Entry> member = tar.nextEntry();
+                if (member.isEmpty() || wanted.test(member.get())) {
+                    return member.isPresent();
                 }
             }
         } catch (RefusedException e) {
-            LOG.debug("Stopped searching for provider.yaml: {}", e.detail());
+            LOG.debug("Stopped searching {}: {}", name, e.detail());
         }
-        return "";
+        return false;
     }
 
     /**
@@ -233,14 +259,20 @@ final class ContentInspector {
         }
         List<String> skipped = new ArrayList<>();
         List<Image> images = ImageArchive.verify(name, size, bytes, skipped::add);
-        String note = skipped.isEmpty()
+        boolean runnable = images.stream().anyMatch(image -> !image.platforms().isEmpty());
+        return new Identified(name, size, runnable ? Kind.IMAGE : Kind.ARTIFACT, images, note(skipped), decompressed);
+    }
+
+    private static Identified chart(String name, long size, ImageArchive.Source bytes) throws IOException {
+        List<String> skipped = new ArrayList<>();
+        List<Image> images = ImageArchive.verify(name, size, bytes, skipped::add);
+        return new Identified(name, size, Kind.CHART, images, note(skipped), Optional.empty());
+    }
+
+    private static String note(List<String> skipped) {
+        return skipped.isEmpty()
                 ? ""
                 : "The registry does not serve %s: %s."
                         .formatted(skipped.size() == 1 ? "a chart" : skipped.size() + " charts", skipped.get(0));
-        if (FileTypeDetector.kind(head) == Kind.CHART) {
-            return new Identified(name, size, Kind.CHART, images, note, decompressed);
-        }
-        boolean runnable = images.stream().anyMatch(image -> !image.platforms().isEmpty());
-        return new Identified(name, size, runnable ? Kind.IMAGE : Kind.ARTIFACT, images, note, decompressed);
     }
 }

@@ -28,22 +28,22 @@ final class FileTypeDetector {
     private FileTypeDetector() {}
 
     /**
-     * Detects the kind of a file. Releases, providers and charts are recognised by their first member. Any other tar
-     * archive is reported as {@link Kind#IMAGE}, because it may contain images anywhere; {@link ContentInspector} makes
-     * the final decision.
+     * Detects the kind of a file. Releases, providers and the output of {@code helm package} are recognised by their
+     * first member. Any other tar archive is reported as {@link Kind#IMAGE}, because it may contain images or a
+     * {@code Chart.yaml} anywhere; {@link ContentInspector} makes the final decision.
      */
     static Kind kind(byte[] head) {
         boolean compressed = OuterCompression.isCompressed(head);
-        Optional<String> first = firstMember(OuterCompression.peek(head, PEEKED));
+        Optional<TarReader.Entry> first = firstMember(OuterCompression.peek(head, PEEKED));
         if (first.isEmpty()) {
             return !compressed && isKubernetesYaml(new String(head, StandardCharsets.ISO_8859_1))
                     ? Kind.MANIFEST
                     : Kind.FILE;
         }
-        if (compressed) { // helm package puts Chart.yaml first
-            return HelmCharts.CHART_YAML.matcher(first.get()).matches() ? Kind.CHART : Kind.IMAGE;
+        if (compressed) {
+            return HelmCharts.isChartYaml(first.get()) ? Kind.CHART : Kind.IMAGE;
         }
-        return switch (first.get()) {
+        return switch (first.get().path()) {
             case "bowline-release.json" -> Kind.AGENT;
             case "provider.yaml" -> Kind.PROVIDER;
             default -> Kind.IMAGE;
@@ -52,14 +52,14 @@ final class FileTypeDetector {
 
     /** Returns whether a tar archive, which may be compressed, begins like a Kubernetes bundle. */
     static boolean isKubernetesBundle(byte[] head) {
-        return firstMember(OuterCompression.peek(head, PEEKED)).equals(Optional.of(KubernetesManifest.FILE));
+        return firstMember(OuterCompression.peek(head, PEEKED))
+                .filter(member -> member.path().equals(KubernetesManifest.FILE))
+                .isPresent();
     }
 
-    private static Optional<String> firstMember(byte[] head) {
+    private static Optional<TarReader.Entry> firstMember(byte[] head) {
         try {
-            return new TarReader(new ByteArrayInputStream(head), IOException::new)
-                    .nextEntry()
-                    .map(TarReader.Entry::path);
+            return new TarReader(new ByteArrayInputStream(head), IOException::new).nextEntry();
         } catch (IOException e) {
             LOG.trace("The file is not a tar archive", e);
             return Optional.empty();
