@@ -37,6 +37,7 @@ import org.bowline.applications.helm.Releases;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.applications.operation.ApplicationSettings;
 import org.bowline.applications.operation.OperationSteps;
 import org.bowline.applications.operation.Troubleshooter;
 import org.bowline.applications.origin.Origins;

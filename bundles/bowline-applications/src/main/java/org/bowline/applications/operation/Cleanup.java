@@ -17,7 +17,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.settings.Settings;
-import org.bowline.applications.ApplicationSettings;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.state.Application;

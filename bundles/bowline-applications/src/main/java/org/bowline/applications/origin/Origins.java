@@ -18,6 +18,7 @@ import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
+import org.bowline.applications.state.OriginOrder;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Task;
 import org.bowline.applications.status.PodRollout;
@@ -115,15 +116,15 @@ public final class Origins implements VolumeUser {
     }
 
     private boolean mayReplace(Volume volume, Origin origin, ReleaseState state, Revision revision) throws IOException {
-        if (!OriginRules.isOf(origin, state.application().release())) {
+        if (!OriginOrder.isOf(origin, state.application().release())) {
             // Two releases can declare one claim. They would replace each other in every round.
             return releases.cached(new ReleaseName(origin.namespace(), origin.application()))
                     .isEmpty();
         }
-        if (OriginRules.isAhead(origin, state)) {
+        if (OriginOrder.isAhead(origin, state)) {
             return compare(origin, revision).isEmpty();
         }
-        if (!OriginRules.isRestored(volume, state, data.requireVolumes().originsInUse())) {
+        if (!OriginOrder.isRestored(volume, state, data.requireVolumes().originsInUse())) {
             return true;
         }
         PodRollout pods = new PodRollout(kubernetes.state(), kubernetes.nodes(), revision.rendered());
@@ -161,7 +162,7 @@ public final class Origins implements VolumeUser {
         Optional<Origin> ofVolume = firstWithValues(volumes.current().stream()
                 .flatMap(volume -> volume.origin().map(origin -> new ClaimData(volume.claim(), origin)).stream())
                 .filter(one ->
-                        installed ? OriginRules.isAhead(one.origin(), state) : OriginRules.isOf(one.origin(), release))
+                        installed ? OriginOrder.isAhead(one.origin(), state) : OriginOrder.isOf(one.origin(), release))
                 .sorted(Comparator.comparing(ClaimData::origin, byAge.reversed())));
         if (ofVolume.isPresent() || installed || !state.application().isGone(volumes.current())) {
             return ofVolume;
@@ -172,7 +173,7 @@ public final class Origins implements VolumeUser {
     private Optional<Origin> ofNewestSnapshot(ReleaseName release) throws IOException {
         return firstWithValues(data.requireVolumes().snapshots().stream()
                 .flatMap(snapshot -> snapshot.origin().map(origin -> new ClaimData(snapshot.claim(), origin)).stream())
-                .filter(one -> OriginRules.isOf(one.origin(), release)));
+                .filter(one -> OriginOrder.isOf(one.origin(), release)));
     }
 
     /** Skips data that was restored into another claim, because the application will not run on that copy. */
@@ -223,7 +224,7 @@ public final class Origins implements VolumeUser {
                 Releases.byRelease(kubernetes.state().secrets().all()).values()) {
             Stored current = Releases.current(revisions).orElseThrow();
             if (!releases.isReadable(current)) {
-                if (OriginRules.isOf(origin, current.release())) {
+                if (OriginOrder.isOf(origin, current.release())) {
                     return List.of("The installed release cannot be read, so it was not compared with the data");
                 }
             } else if (releases.read(current).rendered().hasClaim(claim)) {

@@ -10,10 +10,10 @@ import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.ApplicationRefusals;
-import org.bowline.applications.origin.OriginRules;
 import org.bowline.applications.origin.Origins;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationData;
+import org.bowline.applications.state.OriginOrder;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.values.Values;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
@@ -112,9 +112,9 @@ public final class DataCheck {
 
     private static boolean hasOtherData(Volume volume, ReleaseState state, Set<String> originsInUse) {
         return volume.origin()
-                        .filter(origin -> OriginRules.isAhead(origin, state))
+                        .filter(origin -> OriginOrder.isAhead(origin, state))
                         .isPresent()
-                || OriginRules.isRestored(volume, state, originsInUse);
+                || OriginOrder.isRestored(volume, state, originsInUse);
     }
 
     private List<String> compare(Volume volume, Revision revision) throws IOException {

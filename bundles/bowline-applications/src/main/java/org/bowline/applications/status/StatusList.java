@@ -13,8 +13,8 @@ import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.model.ReleaseName;
-import org.bowline.applications.origin.OriginRules;
 import org.bowline.applications.state.Application;
+import org.bowline.applications.state.OriginOrder;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Task;
 
@@ -89,7 +89,7 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
         return cluster.volumes().stream()
                 .filter(volume -> current.rendered().hasClaim(volume.claim()))
                 .flatMap(volume -> volume.origin().stream())
-                .filter(origin -> OriginRules.isAhead(origin, state))
+                .filter(origin -> OriginOrder.isAhead(origin, state))
                 .map(origin -> new Cause(
                         Cause.Rank.CANNOT_START,
                         "The data was written by " + origin.describe()

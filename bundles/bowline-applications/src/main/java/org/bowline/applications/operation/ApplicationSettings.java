@@ -1,4 +1,4 @@
-package org.bowline.applications;
+package org.bowline.applications.operation;
 
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
         service = {ApplicationSettings.class, SettingsForm.class},
         configurationPid = ApplicationSettings.PID)
 public final class ApplicationSettings implements SettingsForm {
-    static final String PID = "bowline.applications";
+    public static final String PID = "bowline.applications";
 
     /** The fields of the setting. */
     @ObjectClassDefinition(
