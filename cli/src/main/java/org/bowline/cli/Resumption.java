@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a command waiting while its agent restarts, as it does during its own update. The agent names a command that
@@ -17,7 +18,7 @@ final class Resumption {
 
     private final Duration timeout;
     private List<String> command = List.of();
-    private long deadline; // a nanoTime value
+    private @Nullable Long lostAt; // a nanoTime value; null while the agent answers
 
     /** @param timeout how long the agent may be unreachable */
     Resumption(Duration timeout) {
@@ -28,7 +29,7 @@ final class Resumption {
     void offer(List<String> words) {
         if (NamedFiles.of(words).isEmpty()) {
             command = words;
-            deadline = 0;
+            lostAt = null;
         }
     }
 
@@ -56,13 +57,13 @@ final class Resumption {
 
     /** Pauses before the next attempt. Returns false if the agent has been unreachable for too long. */
     private boolean awaitRetry() {
-        if (deadline == 0) {
+        if (lostAt == null) {
             System.err.println("The agent is restarting. Waiting for it to come back.");
-            deadline = System.nanoTime() + timeout.toNanos();
+            lostAt = System.nanoTime();
         }
         try {
             Thread.sleep(RETRY_MILLIS);
-            return System.nanoTime() - deadline < 0;
+            return System.nanoTime() - lostAt < timeout.toNanos();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
