@@ -7,6 +7,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.OptionalInt;
+import org.bowline.cli.release.AgentCommands;
 import org.bowline.cli.release.Offline;
 
 /**
@@ -47,28 +49,20 @@ public final class Main {
             return RemoteClient.login(
                     arguments.command().subList(1, arguments.command().size()));
         }
-        return runsInClient(arguments.command())
-                ? Offline.run(arguments.command(), System.out, System.err, (words, out) -> send(arguments, words, out))
-                : send(arguments, arguments.command(), new FileOutputStream(FileDescriptor.out));
+        AgentCommands agent = new SelectedAgent(arguments);
+        OptionalInt offline = Offline.run(arguments.command(), System.out, System.err, agent);
+        return offline.isPresent()
+                ? offline.getAsInt()
+                : agent.run(arguments.command(), new FileOutputStream(FileDescriptor.out));
     }
 
-    private static int send(Arguments arguments, List<String> command, OutputStream out) {
-        AgentClient agent =
-                arguments.host().isEmpty() ? new LocalClient(arguments.base()) : new RemoteClient(arguments.host());
-        return new Resumption(Resumption.RESTART_TIMEOUT).run(agent, command, out);
-    }
-
-    /** Release commands run in the client, because the publisher's key is stored on the client's machine. */
-    private static boolean runsInClient(List<String> command) {
-        return switch (command.isEmpty() ? "" : command.get(0)) {
-            case "keygen", "release", "sign", "deploy", "show", "inspect", "pack" -> true;
-            case "backup" -> command.size() == 1 || readsBackupFile(command.get(1));
-            default -> false;
-        };
-    }
-
-    private static boolean readsBackupFile(String word) {
-        return word.equals("verify") || word.equals("list") || word.equals("extract") || word.startsWith("-");
+    private record SelectedAgent(Arguments arguments) implements AgentCommands {
+        @Override
+        public int run(List<String> command, OutputStream out) {
+            AgentClient client =
+                    arguments.host().isEmpty() ? new LocalClient(arguments.base()) : new RemoteClient(arguments.host());
+            return new Resumption(Resumption.RESTART_TIMEOUT).run(client, command, out);
+        }
     }
 
     /** Returns the command's exit code. Ctrl-C terminates this process, and the agent then interrupts the command. */

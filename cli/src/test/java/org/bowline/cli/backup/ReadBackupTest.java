@@ -141,8 +141,9 @@ class ReadBackupTest {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         int code = Offline.run(words, out, out, (command, stream) -> {
-            throw new AssertionError("contacted an agent");
-        });
+                    throw new AssertionError("contacted an agent");
+                })
+                .orElseThrow();
         assertThat(code).as("%s", printed).isEqualTo(expectedCode);
         return printed.toString(StandardCharsets.UTF_8);
     }

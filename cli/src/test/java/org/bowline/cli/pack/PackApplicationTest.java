@@ -261,7 +261,8 @@ class PackApplicationTest {
 
     private int offline(String line) {
         log.reset();
-        return Offline.run(List.of(line.split(" ")), stream, stream, (words, out) -> ExitCode.NO_AGENT);
+        return Offline.run(List.of(line.split(" ")), stream, stream, (words, out) -> ExitCode.NO_AGENT)
+                .orElseThrow();
     }
 
     private byte[] pack(String arguments) throws IOException {

@@ -53,7 +53,6 @@ class RefusalsTest {
         refused(Cli.run("show"), 2, "FILE is missing");
         refused(Cli.run("show", release, release), 2, "only one file");
         refused(Cli.run("keygen"), 2, "PUBLISHER is missing");
-        refused(Cli.run("frobnicate"), 2, "command \"frobnicate\"");
     }
 
     @Test
@@ -240,6 +239,15 @@ class RefusalsTest {
         refused(show, 5, "not signed by any publisher");
         assertThat(show.out()).contains("no matching key", "All digests are valid.");
         refused(Cli.run("show", "--publishers", folder.resolve("gone"), release), 4, "Directory not found");
+    }
+
+    @Test
+    void otherCommandsAreLeftToTheAgent() {
+        for (String line : List.of("status", "app show", "backup create")) {
+            assertThat(Offline.run(List.of(line.split(" ")), System.out, System.err, (words, out) -> 0))
+                    .as(line)
+                    .isEmpty();
+        }
     }
 
     @Test
