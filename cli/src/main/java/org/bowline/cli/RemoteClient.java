@@ -30,6 +30,13 @@ final class RemoteClient implements AgentClient {
     private static final int TIMEOUT =
             20_000; // milliseconds, for connecting and for each read until the command starts
     private static final int KEEP_ALIVE = 10_000; // milliseconds; the agent closes a connection after 60 s of silence
+    private static final String LOGIN_HELP = """
+            Usage: bowline login NAME [ADDRESS]
+            Prompts for an API token and saves it for use with --host NAME.
+
+            Example:
+              bowline login edge-1 192.0.2.11
+            """;
 
     private final String name;
 
@@ -57,10 +64,13 @@ final class RemoteClient implements AgentClient {
 
     /** Prompts for an API token, and saves it if the host accepts it. Returns the exit code. */
     static int login(List<String> words) {
+        if (words.contains("--help")) {
+            System.out.print(LOGIN_HELP);
+            return 0;
+        }
         if (words.isEmpty() || words.size() > 2 || words.get(0).startsWith("-")) {
-            System.err.println("Usage: bowline login NAME [ADDRESS]\nPrompts for an API token and saves it"
-                    + " for use with --host NAME.");
-            return words.contains("--help") ? 0 : ExitCode.USAGE;
+            System.err.print(LOGIN_HELP);
+            return ExitCode.USAGE;
         }
         try {
             KnownHost saved = KnownHost.named(words.get(0));

@@ -92,6 +92,11 @@ public final class ReadBackup implements OfflineCommand {
                 }
             }
         }
+        if (operands.equals(List.of("list"))) {
+            throw CliException.usage(
+                    "backup list needs a backup file, and lists its volumes",
+                    "To see the last scheduled backup, run \"bowline backup status\"");
+        }
         boolean valid = switch (operand(0)) {
             case "verify" -> operands.size() == 2 && output == null;
             case "list" -> operands.size() >= 2 && operands.size() <= 4 && output == null;

@@ -27,8 +27,13 @@ public final class Offline {
      * @return the exit code, or empty if the command is for the agent
      */
     public static OptionalInt run(List<String> words, PrintStream out, PrintStream err, AgentCommands agent) {
-        OfflineCommand command = find(words, err, agent);
-        return command == null ? OptionalInt.empty() : OptionalInt.of(execute(command, words, out, err));
+        // "help backup" lists the agent's commands for backups.
+        boolean help = words.size() == 2
+                && words.get(0).equals("help")
+                && !words.get(1).equals("backup");
+        List<String> line = help ? List.of(words.get(1), "--help") : words;
+        OfflineCommand command = find(line, err, agent);
+        return command == null ? OptionalInt.empty() : OptionalInt.of(execute(command, line, out, err));
     }
 
     private static @Nullable OfflineCommand find(List<String> words, PrintStream err, AgentCommands agent) {

@@ -243,11 +243,21 @@ class RefusalsTest {
 
     @Test
     void otherCommandsAreLeftToTheAgent() {
-        for (String line : List.of("status", "app show", "backup create")) {
+        for (String line : List.of("status", "app show", "backup create", "help", "help app", "help backup")) {
             assertThat(Offline.run(List.of(line.split(" ")), System.out, System.err, (words, out) -> 0))
                     .as(line)
                     .isEmpty();
         }
+    }
+
+    @Test
+    void helpDescribesACommandOfTheClient() {
+        assertThat(Cli.run("help", "pack")).isEqualTo(Cli.run("pack", "--help"));
+    }
+
+    @Test
+    void listingBackupsWithoutAFileLeadsToTheirStatus() {
+        refused(Cli.run("backup", "list"), 2, "bowline backup status");
     }
 
     @Test
