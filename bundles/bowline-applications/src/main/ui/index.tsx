@@ -93,7 +93,8 @@ function Requested({ page, wanted }: { page: Context; wanted: string }) {
   const [loaded, setLoaded] = useState(false);
   useEffect(() => void page.reload().then(() => setLoaded(true)), []); // the list may predate the upload
   const name = wanted.replaceAll(' ', '+'); // a query string turns the plus sign of a version into a space
-  const source = page.packages.find((one) => `${one.name}:${one.version}` === name);
+  // An upload knows a chart by its name in the registry, which is in lower case.
+  const source = page.packages.find((one) => `${one.name}:${one.version}`.toLowerCase() === name.toLowerCase());
   const leave = () => {
     history.replaceState(null, '', '/applications'); // going back must not open the dialog again
     go('/applications');
