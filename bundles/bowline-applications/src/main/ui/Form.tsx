@@ -2,7 +2,7 @@ import { Choice, Field, many, sentence, useState } from 'bowline';
 import type { ValuesForm } from 'rest';
 import { isChanged, parse, pathOf, type Edits, type Input } from './schema';
 
-/** A form with more inputs than this shows only the required and the changed ones, and has a search for the rest. */
+/** A longer form shows the required and the changed inputs, and those of a short schema. A search finds the rest. */
 const SHORT_FORM = 12;
 const MAX_RESULTS = 20;
 const MAX_EXAMPLES = 6;
@@ -23,7 +23,9 @@ export function Form({ inputs, state }: { inputs: Input[]; state: FormState }) {
 
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const isSet = (one: Input) => one.overridden || one.pointer in state.edits || state.generate.includes(one.pointer);
-  const essential = [...inputs.filter((one) => one.required), ...inputs.filter((one) => !one.required && isSet(one))];
+  const shortSchema = inputs.filter((one) => one.declared).length <= SHORT_FORM;
+  const optional = inputs.filter((one) => !one.required && (isSet(one) || (shortSchema && one.declared)));
+  const essential = [...inputs.filter((one) => one.required), ...optional];
   const found = words.length > 0 ? matching(inputs, words) : null;
   const topics = Array.from(new Set(inputs.map((one) => one.path[0]))).slice(0, MAX_EXAMPLES);
   const hint = found

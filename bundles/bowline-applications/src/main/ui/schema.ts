@@ -18,6 +18,8 @@ interface Schema {
   minLength?: number;
   properties?: Record<string, Schema>;
   required?: string[];
+  /** Marks a schema that was derived from a value. */
+  derived?: boolean;
 }
 
 export interface Input {
@@ -37,6 +39,8 @@ export interface Input {
   fallback: string;
   /** Whether the application overrides the default. */
   overridden: boolean;
+  /** Whether the chart's schema describes the value. */
+  declared: boolean;
 }
 
 /** The text of each edited input, by JSON pointer. */
@@ -82,10 +86,9 @@ export function inputsOf(form: ValuesForm): Input[] {
       const title = path.length === 1 ? schema.title || path[0] : group;
       // The properties of an optional object are required only if the object exists.
       const applies = required || isObject(lookup(values, path) ?? lookup(defaults, path));
-      // A chart can use values that it does not declare. Those that the user has set get an input too.
-      const undeclared = Object.entries(schemaOf(lookup(values, path)).properties ?? {}).filter(
-        ([key]) => !Object.hasOwn(schema.properties ?? {}, key),
-      );
+      // Many schemas cover only a few of the chart's values. Those with a value or a default get an input too.
+      const known = { ...schemaOf(lookup(values, path)).properties, ...schemaOf(lookup(defaults, path)).properties };
+      const undeclared = Object.entries(known).filter(([key]) => !Object.hasOwn(schema.properties ?? {}, key));
       [...properties, ...undeclared].forEach(([key, property]) =>
         visit(property, [...path, key], title, applies && !!schema.required?.includes?.(key), seen),
       );
@@ -108,6 +111,7 @@ export function inputsOf(form: ValuesForm): Input[] {
         initial: text(own ?? fallback),
         fallback: text(fallback ?? schema.default),
         overridden: own !== undefined,
+        declared: !schema.derived,
       };
       inputs.push({ path, pointer, label, description, group, kind, choices, required: needed, ...state });
     }
@@ -119,8 +123,8 @@ export function inputsOf(form: ValuesForm): Input[] {
 
 /** Most public charts have no schema. Their default values still show which values there are. */
 function schemaOf(value: unknown): Schema {
-  if (!isObject(value)) return {};
-  return { properties: Object.fromEntries(Object.entries(value).map(([key, one]) => [key, schemaOf(one)])) };
+  const entries = isObject(value) ? Object.entries(value) : [];
+  return { derived: true, properties: Object.fromEntries(entries.map(([key, one]) => [key, schemaOf(one)])) };
 }
 
 /** A value whose default is null is listed as secret by its name alone, and may turn out to be a list or a switch. */

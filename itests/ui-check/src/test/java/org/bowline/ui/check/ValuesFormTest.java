@@ -70,6 +70,16 @@ class ValuesFormTest {
     }
 
     @Test
+    void defaultsThatAPartialSchemaOmitsGetAnInput() throws Exception {
+        String schema = "{'properties': {'db': {'properties': {'size': {'type': 'string'}}}}}";
+        String defaults = "{'db': {'size': '1Gi', 'port': 5432}, 'image': {'tag': 'a', 'debug': false}}";
+
+        assertThat(inputs(schema, defaults, "{'image': {'tag': 'b'}}"))
+                .containsExactly(
+                        "/db/size text 1Gi", "/db/port number 5432", "/image/tag text b", "/image/debug boolean false");
+    }
+
+    @Test
     void aSecretWithANullDefaultIsAPasswordUnlessItIsAList() throws Exception {
         String defaults = "{'password': null, 'secrets': null}";
 
