@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DeployCommandTest {
     private static Map<String, JsonNode> set(String... assignments) throws IOException, UsageException {
         try (MemoryBudget budget = MemoryBudget.open("The values")) {
-            return DeployCommand.assignedValues(List.of(assignments), List.of("/db/password"), budget);
+            return DeployCommand.assignedValues(List.of(assignments), List.of("/db/password", "/mountToken"), budget);
         }
     }
 
@@ -22,6 +22,11 @@ class DeployCommandTest {
     void severalAssignmentsKeepTheirTypesAndTheLastOneWins() throws Exception {
         assertThat(set("replicas=1", "db.options=a=b", "tag=007", "db.password=null", "replicas=3"))
                 .hasToString("{/replicas=3, /db/options=\"a=b\", /tag=\"007\", /db/password=null}");
+    }
+
+    @Test
+    void aSwitchCanBeSetAlthoughItIsNamedLikeASecret() throws Exception {
+        assertThat(set("mountToken=false")).hasToString("{/mountToken=false}");
     }
 
     @Test
