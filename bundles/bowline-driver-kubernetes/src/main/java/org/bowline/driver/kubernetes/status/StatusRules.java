@@ -1,5 +1,7 @@
 package org.bowline.driver.kubernetes.status;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -137,7 +139,9 @@ public final class StatusRules {
         List<KubernetesStatus.Workload> workloads =
                 objects.map(state -> WorkloadRules.list(state, lost)).orElse(List.of());
 
-        List<Reason> problems = new ArrayList<>(hostProblems());
+        Set<Reason> problems = new LinkedHashSet<>();
+        apiProblem.ifPresent(outage -> problems.addAll(apiCauses()));
+        problems.addAll(hostProblems());
         apiProblem.ifPresent(problems::add);
         problems.addAll(networkProblems());
         objects.ifPresent(state -> {
@@ -150,7 +154,7 @@ public final class StatusRules {
                 problems.isEmpty() ? ClusterHealth.State.HEALTHY : ClusterHealth.State.DEGRADED;
         return new KubernetesStatus(
                 apiProblem.isPresent() ? ClusterHealth.State.DOWN : ifAvailable,
-                problems,
+                List.copyOf(problems),
                 spec.isControlPlane() ? spec.publicApi() : "",
                 spec.config().virtualIp().orElse(""),
                 holder.orElse(""),
@@ -171,7 +175,7 @@ public final class StatusRules {
                 nodes.stream().noneMatch(node -> hosts.reports().of(node).servesApi());
         List<Reason> outages = new ArrayList<>(rules.networkProblems());
         if (noApi) {
-            outages.addAll(0, rules.hostProblems());
+            outages.addAll(0, rules.apiCauses());
             outages.add(apiUnavailable("no node has a working API server"));
         }
         if (!outages.isEmpty()) {
@@ -203,9 +207,21 @@ public final class StatusRules {
         return problems.stream().distinct().toList(); // all nodes report the same problem of a Service
     }
 
+    /** Returns the problems that can stop the API. A lost host is one of them only if it took the quorum with it. */
+    private List<Reason> apiCauses() {
+        List<Peer> reachable =
+                spec.controlPlane().stream().filter(reports::isReachable).toList();
+        boolean hasMajority = 2 * reachable.size() > spec.controlPlane().size();
+        return hostProblems(hasMajority && !hosts.quorumLost() ? reachable : spec.controlPlane());
+    }
+
     private List<Reason> hostProblems() {
+        return hostProblems(spec.nodes());
+    }
+
+    private List<Reason> hostProblems(List<Peer> nodes) {
         List<Reason> problems = new ArrayList<>();
-        for (Peer node : spec.nodes()) {
+        for (Peer node : nodes) {
             if (!reports.isReachable(node)) {
                 problems.add(unreachable(node));
             }
@@ -219,7 +235,7 @@ public final class StatusRules {
                                             spec.controlPlane().size()),
                             "Bring the hosts back, or fix the problem that a node reports. If hosts are lost for good, use Recover, or run cluster:recover, on a remaining control-plane node."));
         }
-        for (Peer node : spec.nodes()) {
+        for (Peer node : nodes) {
             if (reports.isReachable(node)) {
                 problems.addAll(nodeProblems(node));
             }

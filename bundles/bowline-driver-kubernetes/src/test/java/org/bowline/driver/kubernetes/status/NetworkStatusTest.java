@@ -89,4 +89,20 @@ class NetworkStatusTest {
 
         assertBothReport(ClusterHealth.State.DOWN, true, "kube-apiserver has exited");
     }
+
+    @Test
+    void aLostWorkerIsNotTheCauseOfAnApiOutage() throws IOException {
+        cluster.powerOff(WORKER);
+        Stream.of(FIRST, SECOND, THIRD).forEach(node -> cluster.report(node, EtcdState.FOLLOWER, "kube-apiserver"));
+
+        assertBothReport(ClusterHealth.State.DOWN, true, "kube-apiserver has exited");
+    }
+
+    @Test
+    void aLostControlPlaneNodeIsNotTheCauseOfAnApiOutageWhileEtcdHasAQuorum() throws IOException {
+        cluster.powerOff(THIRD);
+        Stream.of(FIRST, SECOND).forEach(node -> cluster.report(node, EtcdState.FOLLOWER, "kube-apiserver"));
+
+        assertBothReport(ClusterHealth.State.DOWN, true, "kube-apiserver has exited");
+    }
 }
