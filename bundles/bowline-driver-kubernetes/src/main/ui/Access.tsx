@@ -19,7 +19,7 @@ import {
 } from 'bowline';
 import type { KubeconfigsKubeconfig as Kubeconfig, KubeconfigsNewKubeconfig as NewKubeconfig } from 'rest';
 
-const PATH = '/kubernetes/kubeconfigs';
+const PATH = '/cluster/kubeconfigs';
 const ROLES = { view: 'View: read, except Secrets', edit: 'Edit: change workloads', admin: 'Admin: full control' };
 const LIFETIMES = { '': 'Never', '8h': 'In 8 hours', '7d': 'In 7 days', '30d': 'In 30 days', '365d': 'In a year' };
 

@@ -32,7 +32,7 @@ const STATES: Record<Check['state'], [Tone, string]> = {
 /** Runs the acceptance check when it is opened. */
 export function CheckDialog({ onClose }: { onClose: () => void }) {
   const [result, setResult] = useState<CheckResult | null>(null);
-  const [busy, failed, run] = useAction(() => post<CheckResult>('/kubernetes/check').then(setResult));
+  const [busy, failed, run] = useAction(() => post<CheckResult>('/cluster/check').then(setResult));
   useEffect(() => void run(), []);
   return (
     <Dialog wide title="Check the cluster" onClose={onClose}>

@@ -36,7 +36,7 @@ export function NodeDetails({ host }: { host: string }) {
 }
 
 function Details({ cluster, host }: { cluster: ClusterDetails; host: string }) {
-  const { status, stale } = useStatus<Status>('/kubernetes');
+  const { status, stale } = useStatus<Status>('/cluster/status');
   const node = status?.nodes.find((one) => one.host === host);
   if (!node) return null;
   const shade = shadeOf(cluster, stale);

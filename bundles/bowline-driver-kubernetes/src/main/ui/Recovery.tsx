@@ -15,7 +15,7 @@ import {
 } from 'bowline';
 import type { EtcdBackupsEtcdBackup as Backup } from 'rest';
 
-const RECOVER = '/kubernetes/recover';
+const RECOVER = '/cluster/recover';
 const BACKUPS = '/backups/etcd';
 
 const REASONS: Record<string, string> = {

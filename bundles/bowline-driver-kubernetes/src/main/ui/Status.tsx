@@ -28,7 +28,7 @@ const HEALTH: Record<Status['health'], [Tone, string]> = {
 };
 
 export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails; controlPlane: boolean }) {
-  const { status, failed, stale } = useStatus<Status>('/kubernetes');
+  const { status, failed, stale } = useStatus<Status>('/cluster/status');
   const notAdmin = useRole('admin');
   const notDeployer = useRole('deployer');
   const forming = isForming(cluster);

@@ -170,7 +170,7 @@ public final class KubernetesSite extends Site {
 
     /** Writes a new personal kubeconfig to {@link #kubeconfig}, and returns its ID. */
     public String fetchKubeconfig() throws IOException {
-        JsonNode issued = rest().post("/kubernetes/kubeconfigs", Map.of("name", "laptop"));
+        JsonNode issued = rest().post("/cluster/kubeconfigs", Map.of("name", "laptop"));
         Files.writeString(kubeconfig(), issued.required("kubeconfig").asText());
         return issued.required("id").asText();
     }
@@ -325,7 +325,7 @@ public final class KubernetesSite extends Site {
             if (agent.alive()) {
                 Rest rest = new Rest(agent.url(), agent.token(), Duration.ofSeconds(10));
                 text.append(describe(() -> rest.get("/cluster").path("cluster")));
-                text.append(describe(() -> rest.get("/kubernetes")));
+                text.append(describe(() -> rest.get("/cluster/status")));
             }
             String tail = "cd \"$0\"; for log in log/console.log log/bowline.log data/kubernetes/node/daemons/*/log; do"
                     + " [ ! -e $log ] || tail -v -n " + LOG_LINES + " $log; done | cut -c -500";

@@ -185,7 +185,7 @@ class IngressLongIT {
                     .contains("REFUSED");
         }
         eventually(
-                () -> assertThat(any.rest().get("/kubernetes").path("problems")).isEmpty());
+                () -> assertThat(any.rest().get("/cluster/status").path("problems")).isEmpty());
     }
 
     /** Returns a self-signed certificate, and writes its key beside it. */
@@ -261,7 +261,7 @@ class IngressLongIT {
             site.powerOn(host);
             site.awaitSettled();
             eventually(
-                    () -> assertThat(rest().get("/kubernetes").path("problems")).isEmpty());
+                    () -> assertThat(rest().get("/cluster/status").path("problems")).isEmpty());
         }
     }
 

@@ -181,7 +181,7 @@ class ChartCasesLongIT extends ApplicationScenario {
         Rest deployer = new Rest(
                 "https://" + site.virtualIp() + ":" + edge(1).files().ui(),
                 token.path("token").asText());
-        JsonNode issued = deployer.post("/kubernetes/kubeconfigs", Map.of("name", "pipeline"));
+        JsonNode issued = deployer.post("/cluster/kubeconfigs", Map.of("name", "pipeline"));
         Path admin = save("admin.conf", issued.path("kubeconfig").asText());
         kubectl("--kubeconfig=%s create clusterrolebinding own --clusterrole=cluster-admin --user=bowline:kubeconfig:%s"
                 .formatted(admin, issued.path("id").asText()));
@@ -189,7 +189,7 @@ class ChartCasesLongIT extends ApplicationScenario {
         rest().delete("/tokens/" + token.path("id").asText());
 
         awaitFailure(read(admin, edge(1), "secrets"), "access-was-revoked");
-        assertThat(rest().get("/kubernetes/kubeconfigs").findValuesAsText("name"))
+        assertThat(rest().get("/cluster/kubeconfigs").findValuesAsText("name"))
                 .containsExactly("laptop");
     }
 }

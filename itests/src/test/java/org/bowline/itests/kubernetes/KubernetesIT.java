@@ -146,13 +146,13 @@ class KubernetesIT extends KubernetesScenario {
         assertThat(shell(holder, "kubectl get nodes -o name").lines()).hasSize(NODES);
         Rest atVirtualIp =
                 new Rest("https://" + site.virtualIp() + ":" + holder.files().ui(), holder.token());
-        assertThat(atVirtualIp.get("/kubernetes").path("virtualIpHolder").asText())
+        assertThat(atVirtualIp.get("/cluster/status").path("virtualIpHolder").asText())
                 .isEqualTo(holder.name());
 
-        JsonNode issued = rest().post("/kubernetes/kubeconfigs", Map.of("name", "lost laptop"));
+        JsonNode issued = rest().post("/cluster/kubeconfigs", Map.of("name", "lost laptop"));
         String listSecrets = read(save("lost.conf", issued.path("kubeconfig").asText()), edge(2), "secrets");
         eventually(() -> assertThat(kubectl(listSecrets)).contains("SecretList"));
-        rest().delete("/kubernetes/kubeconfigs/" + issued.path("id").asText());
+        rest().delete("/cluster/kubeconfigs/" + issued.path("id").asText());
 
         awaitFailure(listSecrets, "access-was-revoked");
         assertThat(kubectl("get secrets")).contains("password");
@@ -168,7 +168,7 @@ class KubernetesIT extends KubernetesScenario {
             site.killAgent(holder);
             site.startAgent(holder);
             eventually(() -> assertThat(
-                            holder.rest().get("/kubernetes").path("health").asText())
+                            holder.rest().get("/cluster/status").path("health").asText())
                     .isEqualTo("healthy"));
             awaitHealthy(NODES);
         });
@@ -226,7 +226,7 @@ class KubernetesIT extends KubernetesScenario {
         site.powerOff(worker);
 
         eventually(() -> {
-            JsonNode status = rest().get("/kubernetes");
+            JsonNode status = rest().get("/cluster/status");
             assertThat(status.path("health").asText()).isEqualTo("degraded");
             assertThat(status.at("/problems/0").toString()).contains(worker.name(), CLAIM);
             assertThat(status.path("workloads"))

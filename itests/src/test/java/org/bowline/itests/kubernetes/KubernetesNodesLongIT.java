@@ -125,7 +125,7 @@ class KubernetesNodesLongIT extends KubernetesScenario {
         assertThat(worker.rest().change("/config/bowline.host", "*", values).status())
                 .isEqualTo(200);
 
-        eventually(() -> assertThat(rest().get("/kubernetes").findValuesAsText("hostName"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("hostName"))
                 .contains(NEW_NAME));
         awaitHealthy(NODES);
         assertThat(kubectl("get nodes -o name").lines()).hasSize(NODES).contains("node/" + worker.name());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Changes and damages one Kubernetes cluster, which must keep its objects and serve its application again. */
 class KubernetesRecoveryLongIT extends KubernetesScenario {
     private static final int NODES = 4;
-    private static final String RECOVER = "/kubernetes/recover";
+    private static final String RECOVER = "/cluster/recover";
 
     private final List<FakeSystemd> systemds = new ArrayList<>();
     private Releases releases;
@@ -129,7 +129,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
                 .as("holders of the old address")
                 .isEmpty());
         eventually(
-                () -> assertThat(rest().get("/kubernetes").path("api").asText()).contains(virtualIp));
+                () -> assertThat(rest().get("/cluster/status").path("api").asText()).contains(virtualIp));
         awaitWorking();
         site.fetchKubeconfig();
         eventually(() -> assertThat(get("service hello")
@@ -203,7 +203,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
     private void recoverQuorum() throws IOException {
         eventually(() -> {
-            assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("down");
+            assertThat(rest().get("/cluster/status").path("health").asText()).isEqualTo("down");
             assertThat(dryRun("POST", RECOVER, Map.of())).isEmpty();
         });
         recover(Map.of("confirm", "edge"));
@@ -231,7 +231,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
             site.on(server, "rm -r %s && pkill -KILL -x etcd".formatted(log));
         }
         eventually(() ->
-                assertThat(rest().get("/kubernetes").findValuesAsText("etcd")).contains("damaged"));
+                assertThat(rest().get("/cluster/status").findValuesAsText("etcd")).contains("damaged"));
 
         recoverQuorum();
 
@@ -273,7 +273,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         site.powerOn(edge(2));
         eventually(() -> {
             followHigherTakeover(List.of(edge(2)));
-            assertThat(edge(2).rest().get("/kubernetes").path("nodes"))
+            assertThat(edge(2).rest().get("/cluster/status").path("nodes"))
                     .filteredOn(node -> node.path("name").asText().equals("edge-2"))
                     .extracting(node -> node.path("etcd").asText())
                     .containsExactly("no-quorum");
@@ -290,7 +290,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         site.powerOn(edge(1), edge(3));
         eventually(() -> {
             followHigherTakeover(controlPlane());
-            assertThat(rest().get("/kubernetes").path("health").asText()).isEqualTo("healthy");
+            assertThat(rest().get("/cluster/status").path("health").asText()).isEqualTo("healthy");
         });
         awaitWorking();
     }
@@ -325,13 +325,13 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         site.powerOn(edge(2), edge(3));
 
         for (Agent server : returning) {
-            eventually(() -> assertThat(server.rest().get("/kubernetes").path("nodes"))
+            eventually(() -> assertThat(server.rest().get("/cluster/status").path("nodes"))
                     .filteredOn(node -> node.path("name").asText().equals(server.name()))
                     .extracting(node -> node.path("etcd").asText())
                     .containsAnyOf("leader", "follower"));
             // The takeover is announced with a backoff, so it can arrive after etcd has started.
             eventually(() -> assertThat(
-                            server.rest().get("/kubernetes").path("problems").toString())
+                            server.rest().get("/cluster/status").path("problems").toString())
                     .contains("link:follow"));
             assertThat(site.on(server, "ps -e -o comm=")).contains("etcd").doesNotContain("kube-apiserver", "kubelet");
         }

@@ -118,7 +118,7 @@ abstract class KubernetesScenario {
                     .extracting(node -> node.path("state").asText())
                     .hasSize(nodes)
                     .containsOnly("running");
-            JsonNode status = rest().get("/kubernetes");
+            JsonNode status = rest().get("/cluster/status");
             assertThat(status.path("health").asText())
                     .as("%s", status.path("problems"))
                     .isEqualTo("healthy");
@@ -128,7 +128,7 @@ abstract class KubernetesScenario {
 
     void awaitVersion(String version) throws IOException {
         site.awaitSettled();
-        eventually(() -> assertThat(rest().get("/kubernetes").findValuesAsText("version"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("version"))
                 .isNotEmpty()
                 .allMatch(kubelet -> kubelet.startsWith("v" + version)));
     }

@@ -171,7 +171,7 @@ class NetworkIT extends NetworkScenario {
         eventually(() -> assertThat(connect(lan, site.virtualIp(), 8080)).contains(stranger.address()));
         publish("on-holder", "database", 8081, Map.of("externalTrafficPolicy", "Local")); // the worker has no pod
         awaitOpen(lan, site.virtualIp(), 8081);
-        assertThat(rest().post("/kubernetes/check", Map.of()).path("problems")).isEmpty();
+        assertThat(rest().post("/cluster/check", Map.of()).path("problems")).isEmpty();
         kubectl("delete service on-holder");
         awaitHealthy(2);
     }
@@ -196,7 +196,7 @@ class NetworkIT extends NetworkScenario {
         awaitHealthy(2);
 
         publish("plant", "web", 8080, Map.of("loadBalancerIP", PLANT_POOL, "externalTrafficPolicy", "Local"));
-        eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
+        eventually(() -> assertThat(rest().get("/cluster/status").path("problems").toString())
                 .contains("second network"));
         kubectl("delete service plant second");
     }
@@ -356,7 +356,7 @@ class NetworkIT extends NetworkScenario {
     @Order(13)
     void withoutTheModuleTheStatusSaysThatPoliciesAreNotEnforced() throws IOException {
         shell(edge(1), "bundle:stop org.bowline.network.policy");
-        eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
+        eventually(() -> assertThat(rest().get("/cluster/status").path("problems").toString())
                 .contains("not enforced"));
         assertThat(site.on(edge(1), "nft list tables"))
                 .as("the last rules stay")

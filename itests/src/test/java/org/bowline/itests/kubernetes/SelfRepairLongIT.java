@@ -49,7 +49,7 @@ class SelfRepairLongIT extends KubernetesScenario {
     /** Waits until the status, the worker's Cluster tile, the Overview and the metrics all report the root cause. */
     private void awaitProblem(String... texts) {
         eventually(() -> {
-            assertThat(rest().get("/kubernetes").at("/problems/0/detail").asText())
+            assertThat(rest().get("/cluster/status").at("/problems/0/detail").asText())
                     .contains(texts);
             assertThat(worker.rest().get("/cluster").at("/cluster/degraded").asText())
                     .contains(texts);
@@ -77,7 +77,7 @@ class SelfRepairLongIT extends KubernetesScenario {
     void theAcceptanceCheckPassesAndLeavesNothingBehind() throws IOException {
         awaitHealthy(NODES);
 
-        JsonNode result = rest().post("/kubernetes/check", Map.of());
+        JsonNode result = rest().post("/cluster/check", Map.of());
 
         assertThat(result.path("problems")).isEmpty();
         assertThat(result.findValuesAsText("volume")).hasSize(NODES).containsOnly("passed");
@@ -95,7 +95,7 @@ class SelfRepairLongIT extends KubernetesScenario {
 
         awaitProblem("edge-4", "-A FORWARD -j REJECT");
         assertThat(rest().get("/applications/hello").path("health").asText()).isEqualTo("degraded");
-        assertThat(rest().post("/kubernetes/check", Map.of()).path("passed").asBoolean(true))
+        assertThat(rest().post("/cluster/check", Map.of()).path("passed").asBoolean(true))
                 .isFalse();
 
         site.on(worker, "iptables -F FORWARD && iptables -I FORWARD -i eth0 -j DROP");
@@ -114,7 +114,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         Lab.Host intruder = site.lab().add("intruder");
         intruder.run("ip address add " + site.virtualIp() + "/24 dev eth0");
         String mac = intruder.run("cat /sys/class/net/eth0/address").strip();
-        eventually(() -> assertThat(rest().get("/kubernetes").path("problems").toString())
+        eventually(() -> assertThat(rest().get("/cluster/status").path("problems").toString())
                 .contains(mac));
         intruder.powerOff();
     }
@@ -170,11 +170,11 @@ class SelfRepairLongIT extends KubernetesScenario {
         site.powerOn(edge(3));
 
         awaitProblem("edge-3", "data of etcd is damaged", "Check the disk");
-        eventually(() -> assertThat(rest().get("/kubernetes").findValuesAsText("condition"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("condition"))
                 .containsOnly("Ready"));
         eventually(() -> assertThat(site.on(edge(3), "ps -e -o comm=")).contains("coredns"));
         assertThat(edge(3).rest()
-                        .send("POST", "/kubernetes/recover?dryRun=true", Rest.json(Map.of()))
+                        .send("POST", "/cluster/recover?dryRun=true", Rest.json(Map.of()))
                         .body()
                         .path("missing"))
                 .isNotEmpty();
@@ -203,7 +203,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         // This kubelet is healthy, but the first node that has an application's pod rejects it.
         configure("kubelet-flags", "--max-pods=1");
         awaitProblem("were reverted on");
-        assertThat(rest().get("/kubernetes").at("/problems/0/detail").asText()).contains(" pod ");
+        assertThat(rest().get("/cluster/status").at("/problems/0/detail").asText()).contains(" pod ");
         configure("kubelet-flags", "");
         awaitHealthy(NODES);
     }

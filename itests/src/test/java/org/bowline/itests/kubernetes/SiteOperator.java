@@ -26,7 +26,7 @@ import org.bowline.testkit.safety.SafetyTarget;
 final class SiteOperator {
     static final int NODES = SafetyTarget.HOSTS;
     static final String APPLICATION = "/applications/guestbook";
-    static final String RECOVER = "/kubernetes/recover";
+    static final String RECOVER = "/cluster/recover";
     private static final String DAMAGED = ".*damaged.*cluster:recover.*";
 
     private final KubernetesSite site;
@@ -128,7 +128,7 @@ final class SiteOperator {
         linkNewHosts();
         resumeUpdate();
         repairCluster();
-        JsonNode kubernetes = rest().get("/kubernetes");
+        JsonNode kubernetes = rest().get("/cluster/status");
         require(kubernetes.findValuesAsText("condition").equals(Collections.nCopies(NODES, "Ready")), kubernetes);
         if (rest().get("/applications").findValuesAsText("health").stream().allMatch("not-installed"::equals)) {
             await(confirm("POST", "/applications", Map.of("source", "guestbook"))

@@ -271,7 +271,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
 
         Map<String, String> request = Map.of("backup", etcd, "confirm", "edge");
         awaitOperation(
-                rest().post("/kubernetes/recover", request).required("id").asText(), "completed");
+                rest().post("/cluster/recover", request).required("id").asText(), "completed");
 
         for (String name : List.of("moved", "restored")) {
             namespace = name;

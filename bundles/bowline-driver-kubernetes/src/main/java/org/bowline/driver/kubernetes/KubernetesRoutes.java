@@ -19,12 +19,9 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/**
- * Serves {@code /api/v1/kubernetes} and the etcd backups. Nodes are added, removed and upgraded under
- * {@code /api/v1/cluster}.
- */
+/** Adds what only Kubernetes has to {@code /api/v1/cluster}, and serves the etcd backups. */
 @Component
-@RoutePaths({"/kubernetes", "/backups/etcd"})
+@RoutePaths({"/cluster/status", "/cluster/check", "/cluster/kubeconfigs", "/cluster/recover", "/backups/etcd"})
 public final class KubernetesRoutes implements Routes {
 
     private record RecoveryRequest(Optional<String> backup, Optional<String> confirm) {}
@@ -44,12 +41,12 @@ public final class KubernetesRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", "/kubernetes", Role.VIEWER, exchange -> exchange.respond(kubernetes.status()))
+                Route.of("GET", "/cluster/status", Role.VIEWER, exchange -> exchange.respond(kubernetes.status()))
                         .describedAs("Shows the nodes, components, workloads and problems of the Kubernetes cluster.")
                         .returns(KubernetesStatus.class),
                 Route.of(
                                 "POST",
-                                "/kubernetes/check",
+                                "/cluster/check",
                                 Role.DEPLOYER,
                                 exchange -> exchange.respond(kubernetes.check(exchange.actor())))
                         .describedAs(
@@ -57,14 +54,14 @@ public final class KubernetesRoutes implements Routes {
                         .returns(CheckResult.class),
                 Route.of(
                                 "GET",
-                                "/kubernetes/kubeconfigs",
+                                "/cluster/kubeconfigs",
                                 Role.DEPLOYER,
                                 exchange -> exchange.respond(new ItemList<>(kubeconfigs.list())))
                         .describedAs("Lists the kubeconfigs that grant access.")
                         .returnsList(Kubeconfigs.Kubeconfig.class),
                 Route.of(
                                 "POST",
-                                "/kubernetes/kubeconfigs",
+                                "/cluster/kubeconfigs",
                                 Role.DEPLOYER,
                                 exchange -> exchange.respond(
                                         201,
@@ -78,7 +75,7 @@ public final class KubernetesRoutes implements Routes {
                         .returns(201, Kubeconfigs.NewKubeconfig.class),
                 Route.of(
                                 "DELETE",
-                                "/kubernetes/kubeconfigs/{id}",
+                                "/cluster/kubeconfigs/{id}",
                                 Role.DEPLOYER,
                                 exchange -> kubeconfigs.revoke(exchange.pathParameter("id"), exchange.actor()))
                         .describedAs("Revokes a kubeconfig."),
@@ -96,7 +93,7 @@ public final class KubernetesRoutes implements Routes {
                                 exchange -> exchange.respond(201, kubernetes.takeEtcdBackup(exchange.actor())))
                         .describedAs("Takes an etcd backup on this node.")
                         .returns(201, EtcdBackup.class),
-                Route.of("POST", "/kubernetes/recover", Role.ADMIN, this::recover)
+                Route.of("POST", "/cluster/recover", Role.ADMIN, this::recover)
                         .describedAs(
                                 "Rebuilds etcd from this node's data or from one of its etcd backups. The request must confirm the plan's phrase, which is usually the cluster's name.")
                         .withBody(RecoveryRequest.class)

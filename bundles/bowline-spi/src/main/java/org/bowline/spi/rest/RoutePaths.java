@@ -17,6 +17,9 @@ public @interface RoutePaths {
     /** The name of the manifest header. Its value is a comma-separated list of paths. */
     String HEADER = "Bowline-Routes";
 
-    /** The paths under {@code /api/v1}, such as {@code /hosts}. Each path must belong to only one service. */
+    /**
+     * The paths under {@code /api/v1}, such as {@code /hosts}. Only one service can declare a path, but another one can
+     * declare a longer path below it.
+     */
     String[] value();
 }
