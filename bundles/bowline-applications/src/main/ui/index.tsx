@@ -2,6 +2,7 @@ import {
   Card,
   Dialog,
   go,
+  isKubernetes,
   Link,
   Loading,
   Notice,
@@ -37,7 +38,7 @@ function ApplicationsPage() {
   const [packages, packagesFailed, reloadPackages] = usePolled<Items<Package>>('/application-packages');
   const [dialog, open] = useState<ComponentChildren>(null);
   const clusters = useTopic<ClusterView>('cluster');
-  const noCluster = clusters !== null && clusters.cluster?.driver !== 'kubernetes';
+  const noCluster = clusters !== null && !isKubernetes(clusters.cluster);
   const name = useQuery('name');
   const wanted = useQuery('install');
   const notOperator = useRole('operator');
@@ -133,7 +134,7 @@ function OverviewCard() {
   const cluster = useTopic<ClusterView>('cluster')?.cluster;
   const { host } = useAgent();
   const role = cluster?.nodes.find((node) => node.host === host?.id)?.role;
-  return cluster?.driver === 'kubernetes' && role === 'control-plane' ? <Summary /> : null;
+  return isKubernetes(cluster) && role === 'control-plane' ? <Summary /> : null;
 }
 
 function Summary() {

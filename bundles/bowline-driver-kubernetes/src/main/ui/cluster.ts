@@ -1,11 +1,11 @@
-import { useAgent, useTopic, type Tone } from 'bowline';
+import { isKubernetes, useAgent, useTopic, type Tone } from 'bowline';
 import type { ClusterDetails, ClusterView } from 'rest';
 
 /** Returns the cluster if it runs Kubernetes and is not being deleted, and this host's role in it. */
 export function useKubernetes() {
   const found = useTopic<ClusterView>('cluster')?.cluster;
   const { host } = useAgent();
-  const cluster = found?.driver === 'kubernetes' && found.state !== 'deleting' ? found : null;
+  const cluster = found && isKubernetes(found) && found.state !== 'deleting' ? found : null;
   return { cluster, role: cluster?.nodes.find((node) => node.host === host?.id)?.role };
 }
 

@@ -6,6 +6,7 @@ import {
   DialogButton,
   Field,
   Icon,
+  isKubernetes,
   Link,
   LongTable,
   Notice,
@@ -39,7 +40,7 @@ function IngressCard() {
   const cluster = useTopic<ClusterView>('cluster')?.cluster;
   const { host } = useAgent();
   const role = cluster?.nodes.find((node) => node.host === host?.id)?.role;
-  const running = cluster?.driver === 'kubernetes' && cluster.state !== 'forming' && cluster.state !== 'deleting';
+  const running = isKubernetes(cluster) && cluster?.state !== 'forming' && cluster?.state !== 'deleting';
   const application = useQuery('name'); // the names belong to the site, so one application's page omits them
   return running && role === 'control-plane' && !application ? <Names /> : null;
 }

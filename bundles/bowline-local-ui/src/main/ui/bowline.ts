@@ -10,6 +10,7 @@ export { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 export { jsx, jsxs } from 'preact/jsx-runtime'; // called by compiled TSX
 export type { ComponentChildren } from 'preact';
 export type { Items } from './api';
+export { isKubernetes } from './cluster';
 export type { Extension } from './extension';
 export { ago, bytes, dateTime, many, sentence, withLocalTimes } from './format';
 export { useAction, useGet, usePolled, useStatus } from './hooks';

@@ -28,7 +28,7 @@ export function CreateButton({ clusters }: { clusters: Clusters }) {
     setClicked(false);
     if (content !== null) go(state.path);
   };
-  const kind = clusters.providers.some((one) => one.driver === 'kubernetes') ? 'primary' : 'plain'; // else upload first
+  const kind = clusters.providers.some(isKubernetes) ? 'primary' : 'plain'; // else upload first
   return (
     <>
       <Button kind={kind} icon="cluster" reason={reason} reasonAs="note" onClick={() => setClicked(true)}>
