@@ -4,7 +4,7 @@ import { Card } from '../../parts/Card';
 import { Icon } from '../../parts/Icon';
 import { PageHead } from '../../parts/PageHead';
 import { useStore } from '../../store';
-import { Bundles } from '../updates/Bundles';
+import { Bundles } from './Bundles';
 
 /** The Diagnostics page, which consists of cards registered by the core and other modules. */
 export function Diagnostics() {

@@ -9,19 +9,17 @@ import { useSubject } from '../../topic';
 import { useStore } from '../../store';
 import { AGENT, desiredFeatures, type Updates as UpdatesView } from '../../updates';
 import { UploadButton } from '../content/UploadButton';
-import { Bundles } from './Bundles';
 import { FreezeButton, Frozen } from './Freeze';
 import { History } from './History';
 import { Releases } from './Releases';
 import { RolloutCard } from './RolloutCard';
 import { Versions } from './Versions';
 
-type ViewName = 'releases' | 'versions' | 'bundles' | 'history';
+type ViewName = 'releases' | 'versions' | 'history';
 
 const VIEWS: View<ViewName>[] = [
   ['releases', 'Releases', 'updates'],
   ['versions', 'Versions', 'table'],
-  ['bundles', 'OSGi bundles', 'grid'],
   ['history', 'History', 'activity'],
 ];
 
@@ -49,7 +47,6 @@ export function Updates() {
           <Views views={VIEWS} view={view} onView={setView} />
           {view === 'releases' && <Releases updates={updates} />}
           {view === 'versions' && <Versions updates={updates} />}
-          {view === 'bundles' && <Bundles />}
           {view === 'history' && <History updates={updates} />}
         </section>
       )}

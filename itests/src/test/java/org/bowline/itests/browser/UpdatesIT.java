@@ -163,13 +163,14 @@ class UpdatesIT {
         a.seeRow("beta", "Up to date", "0.1.0", "0.1.1");
         a.look("updates-versions");
         a.lookNarrow("updates-versions");
-        a.press("OSGi bundles");
+        a.menu("Diagnostics");
         a.pick("Host", "beta");
         a.seeRow("org.bowline.local.ui", "0.1.1", "active", "3 components");
         a.press("All components of org.bowline.local.ui");
         a.seeRow("org.bowline.local.ui", "UiServlet", "UiContext");
-        a.look("updates-bundles");
-        a.lookNarrow("updates-bundles");
+        a.look("diagnostics-components");
+        a.lookNarrow("diagnostics-components");
+        a.menu("Updates");
         a.press("History");
         a.seeRow("bowline 0.1.1", "tests", "admin", "rest");
         a.look("updates-history");

@@ -98,9 +98,30 @@ class DiagnosticsPageTest extends PageTest {
     }
 
     @Test
-    void listsTheOsgiBundlesOfThisHost() throws Exception {
+    void everyOsgiBundleAndComponentShowsItsState() throws Exception {
+        agent.state.set("updates");
         browser.open("/diagnostics");
 
-        browser.see("OSGi bundles and components", "org.bowline.pairing", "2 components");
+        browser.see("9 OSGi bundles with 9 components, 2 with problems; 5 shown.");
+        browser.see("DiskContentStore failed", "cannot read the index", "Check the host’s log");
+        browser.see("GroupCatalog unsatisfied", "starts automatically");
+        browser.pick("Show", "All OSGi bundles");
+        browser.see("org.apache.felix.framework", "Either an OSGi fragment");
+        browser.type("Name contains", "EventHub");
+        browser.seeNo("org.apache.felix.framework");
+        browser.press("All components of org.bowline.rest");
+        browser.see("EventHub active");
+    }
+
+    @Test
+    void theOsgiViewShowsAnErrorForAnUnreachableHost() throws Exception {
+        agent.state.set("updates");
+        browser.open("/diagnostics");
+        browser.see("9 OSGi bundles");
+
+        browser.pick("Host", "edge-4-warehouse");
+
+        browser.see("The host cannot be reached", "Check that the host is running");
+        browser.seeNo("9 OSGi bundles");
     }
 }
