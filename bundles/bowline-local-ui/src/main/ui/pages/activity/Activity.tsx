@@ -7,15 +7,18 @@ import { nameOf, useStore } from '../../store';
 import { ALL, exported, useLog } from './audit';
 import { Filters } from './Filters';
 import { Logs } from './Logs';
-import { Timeline } from './Timeline';
+import { AuditEntries, Operations } from './Timeline';
 
-/** Shows operations and audit entries on one timeline. */
+/** Shows the operations with their progress, and below them who requested what. */
 export function Activity() {
   const state = useStore();
   const [filter, setFilter] = useState(ALL);
   const [log, newest, older] = useLog(filter);
   const forbidden = log.failed?.status === 403;
   const missing = Object.keys(log.missing).filter((id) => !filter.host || filter.host === id);
+  const lines = log.lines
+    .filter((line) => !filter.host || line.host === filter.host)
+    .sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
   return (
     <>
       <PageHead
@@ -32,6 +35,7 @@ export function Activity() {
           </a>
         )}
       </PageHead>
+      <Operations operations={log.operations} refresh={newest} />
       {forbidden && (
         <Notice kind="info">
           <strong>Your role cannot view the audit log</strong>
@@ -50,24 +54,22 @@ export function Activity() {
           ))}
         </Notice>
       )}
-      <section class="card flush" aria-label="Timeline">
-        {!forbidden && <Filters filter={filter} onFilter={setFilter} lines={log.lines} />}
-        <Timeline
-          filter={filter}
-          lines={log.lines}
-          operations={log.operations}
-          more={log.before}
-          loading={log.busy}
-          refresh={newest}
-        />
-        {log.before && (
-          <div class="more">
-            <Button busy={log.busy} onClick={older}>
-              Show older
-            </Button>
-          </div>
-        )}
-      </section>
+      {!forbidden && (
+        <section class="card flush" aria-labelledby="audit-title">
+          <h2 id="audit-title" class="timeline-title">
+            Audit log
+          </h2>
+          <Filters filter={filter} onFilter={setFilter} lines={log.lines} />
+          <AuditEntries lines={lines} more={log.before !== null} loading={log.busy} />
+          {log.before && (
+            <div class="more">
+              <Button busy={log.busy} onClick={older}>
+                Show older
+              </Button>
+            </div>
+          )}
+        </section>
+      )}
       {!forbidden && <Logs missing={log.missing} />}
     </>
   );

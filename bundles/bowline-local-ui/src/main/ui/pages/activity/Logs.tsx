@@ -12,7 +12,7 @@ export function Logs({ missing }: { missing: Record<string, string> }) {
   const { hosts } = useStore();
   return (
     <section class="card logs" aria-labelledby="logs-title">
-      <h2 id="logs-title">Audit logs</h2>
+      <h2 id="logs-title">Integrity of the audit logs</h2>
       <p class="hint">
         Each entry contains the hash of the previous one, and hosts exchange their latest hashes.
         Click “Verify” to check a host’s log for removed or modified entries.

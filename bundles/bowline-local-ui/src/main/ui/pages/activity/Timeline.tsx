@@ -1,97 +1,95 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
 import type { AuditLine, Operation } from '../../api';
 import { day } from '../../format';
+import { Button } from '../../parts/Button';
 import { Icon } from '../../parts/Icon';
 import { Loading } from '../../parts/Notice';
-import { self, useStore, type State } from '../../store';
-import { idOf, lastOf, type Filter } from './audit';
+import { idOf, lastOf } from './audit';
 import { AuditEntry, OperationEntry } from './Entries';
 
-interface Props {
-  filter: Filter;
-  lines: AuditLine[];
+const RECENT = 5; // finished operations that are shown at first
+
+interface OperationsProps {
   operations: Operation[];
-  /** The cursor for older entries, or null if all entries have been loaded. */
-  more: string | null;
-  loading: boolean;
   refresh: () => Promise<unknown>;
 }
 
-interface Moment {
-  key: string;
-  time: string;
-  line?: AuditLine;
-  operation?: Operation;
+/** Lists all unfinished operations and the most recent others, newest first. */
+export function Operations({ operations, refresh }: OperationsProps) {
+  const [expanded, setExpanded] = useState(false);
+  if (operations.length === 0) return null;
+  const sorted = operations.slice().sort((a, b) => Date.parse(lastOf(b)) - Date.parse(lastOf(a)));
+  const older = sorted.filter(({ status }) => status === 'completed' || status === 'failed').slice(RECENT);
+  const shown = expanded ? sorted : sorted.filter((operation) => !older.includes(operation));
+  const entry = (operation: Operation) => <OperationEntry key={operation.id} operation={operation} refresh={refresh} />;
+  return (
+    <section class="card flush" aria-labelledby="operations-title">
+      <h2 id="operations-title" class="timeline-title">
+        Operations
+      </h2>
+      <Days items={shown} timeOf={lastOf} entry={entry} />
+      {older.length > 0 && (
+        <div class="more">
+          <Button onClick={() => setExpanded(!expanded)}>
+            {expanded ? 'Show fewer operations' : `Show all ${sorted.length} operations`}
+          </Button>
+        </div>
+      )}
+    </section>
+  );
 }
 
-/** Lists all entries by day, newest first. */
-export function Timeline(props: Props) {
-  const state = useStore();
-  const moments = ordered(props, state);
-  if (moments.length === 0) {
-    return (
-      <div class="empty small">
-        {props.loading ? (
-          <Loading text="Reading the activity" />
-        ) : (
-          <>
-            <Icon name="activity" />
-            <p>{props.more ? 'No matches among the most recent entries.' : 'No activity to show.'}</p>
-          </>
-        )}
-      </div>
-    );
+interface AuditProps {
+  /** Newest first. */
+  lines: AuditLine[];
+  /** Whether there are older entries that have not been loaded. */
+  more: boolean;
+  loading: boolean;
+}
+
+/** Lists the entries of the audit log. */
+export function AuditEntries({ lines, more, loading }: AuditProps) {
+  if (lines.length > 0) {
+    return <Days items={lines} timeOf={(line) => line.time} entry={(line) => <AuditEntry key={idOf(line)} line={line} />} />;
   }
   return (
+    <div class="empty small">
+      {loading ? (
+        <Loading text="Reading the activity" />
+      ) : (
+        <>
+          <Icon name="activity" />
+          <p>{more ? 'No matches among the most recent entries.' : 'No activity to show.'}</p>
+        </>
+      )}
+    </div>
+  );
+}
+
+interface DaysProps<T> {
+  items: T[];
+  timeOf: (item: T) => string;
+  entry: (item: T) => ComponentChildren;
+}
+
+/** Puts a heading above each day's items. */
+function Days<T>({ items, timeOf, entry }: DaysProps<T>) {
+  const days: [string, T[]][] = [];
+  items.forEach((item) => {
+    const title = day(timeOf(item));
+    const last = days[days.length - 1];
+    if (last && last[0] === title) last[1].push(item);
+    else days.push([title, [item]]);
+  });
+  return (
     <>
-      {days(moments).map(([title, entries]) => (
+      {days.map(([title, ofDay]) => (
         <div class="day" key={title}>
-          <h2>{title}</h2>
-          <ol class="entries timeline">
-            {entries.map((moment) =>
-              moment.line ? (
-                <AuditEntry key={moment.key} line={moment.line} />
-              ) : (
-                <OperationEntry
-                  key={moment.key}
-                  operation={moment.operation!}
-                  refresh={props.refresh}
-                />
-              ),
-            )}
-          </ol>
+          <h3>{title}</h3>
+          <ol class="entries timeline">{ofDay.map(entry)}</ol>
         </div>
       ))}
     </>
   );
-}
-
-function ordered({ filter, lines, operations, more }: Props, state: State): Moment[] {
-  const actions = lines
-    .filter((line) => !filter.host || line.host === filter.host)
-    .map((line): Moment => ({ key: idOf(line), time: line.time, line }));
-  const oldest = more && lines.length > 0 ? lines[lines.length - 1].time : '';
-  const work = operations
-    .map((operation): Moment => ({ key: operation.id, time: lastOf(operation), operation }))
-    .filter((moment) => matches(moment, filter, state))
-    .filter((moment) => Date.parse(moment.time) >= (oldest ? Date.parse(oldest) : 0));
-  return actions.concat(work).sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
-}
-
-/** Applies the filter to an operation. Operations belong to this host and have no action or actor. */
-function matches({ operation }: Moment, filter: Filter, state: State): boolean {
-  if (filter.action || filter.actor) return false;
-  if (filter.host && filter.host !== self(state)?.id) return false;
-  if (filter.outcome === '') return true;
-  return operation?.status === (filter.outcome === 'done' ? 'completed' : 'failed');
-}
-
-function days(moments: Moment[]): [string, Moment[]][] {
-  const found: [string, Moment[]][] = [];
-  moments.forEach((moment) => {
-    const title = day(moment.time);
-    const last = found[found.length - 1];
-    if (last && last[0] === title) last[1].push(moment);
-    else found.push([title, [moment]]);
-  });
-  return found;
 }

@@ -12,7 +12,7 @@ class ActivityTest extends PageTest {
     }
 
     @Test
-    void showsAuditEntriesAndOperationsOnOneTimeline() throws Exception {
+    void showsTheOperationsAboveTheAuditLog() throws Exception {
         browser.open("/");
         browser.press("Activity");
 
@@ -22,10 +22,11 @@ class ActivityTest extends PageTest {
         browser.see("Link to 192.0.2.10", "The token was already used");
         assertThat(browser.text())
                 .containsSubsequence(
+                        "Link to 192.0.2.10",
+                        "Audit log",
                         "but a cluster uses it.",
                         "edge-2 at 192.0.2.11 was admitted",
                         "Generates tokens from now on.",
-                        "Link to 192.0.2.10",
                         "the store is full.");
     }
 
