@@ -76,7 +76,7 @@ final class GroupSummaries {
         return host -> host.content().state().equals(state);
     }
 
-    private static String namesOf(List<HostRow> hosts) {
+    static String namesOf(List<HostRow> hosts) {
         return names(hosts.stream().map(HostRow::name).toList());
     }
 

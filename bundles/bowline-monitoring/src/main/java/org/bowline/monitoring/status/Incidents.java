@@ -119,7 +119,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
 
     /** Returns the hosts' names, followed by the verb that fits their number. */
     private static String subjectOf(List<HostRow> hosts, String singular, String plural) {
-        return names(hosts.stream().map(HostRow::name).toList()) + " " + (hosts.size() == 1 ? singular : plural);
+        return GroupSummaries.namesOf(hosts) + " " + (hosts.size() == 1 ? singular : plural);
     }
 
     /** Removes the matching findings from the list, and returns them. */

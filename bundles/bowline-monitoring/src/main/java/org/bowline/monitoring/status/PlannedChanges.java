@@ -40,7 +40,7 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
     static PlannedChanges of(
             Set<HostId> rebooting, Optional<RolloutView> rollout, Optional<ClusterView.Details> cluster) {
         Set<HostId> restarting = new HashSet<>(rebooting);
-        List<HostRollout> lanes = rollout.filter(one -> one.state() == RolloutView.State.RUNNING)
+        List<HostRollout> lanes = rollout.filter(PlannedChanges::isRunning)
                 .map(RolloutView::lanes)
                 .orElse(List.of());
         for (HostRollout lane : lanes) {
@@ -51,6 +51,10 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
         boolean changing =
                 cluster.filter(one -> IN_PROGRESS.contains(one.state())).isPresent();
         return new PlannedChanges(restarting, changing, nodesOf(cluster));
+    }
+
+    static boolean isRunning(RolloutView rollout) {
+        return rollout.state() == RolloutView.State.RUNNING;
     }
 
     /** Returns whether a node is being changed or restarted, and no other node has a problem. */

@@ -110,8 +110,7 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
         Optional<ClusterView> cluster = Optional.ofNullable(clusters).map(Clusters::view);
         Optional<RolloutView> rollout =
                 Optional.ofNullable(updates).flatMap(current -> current.view().rollout());
-        boolean updating =
-                rollout.filter(one -> one.state() == RolloutView.State.RUNNING).isPresent();
+        boolean updating = rollout.filter(PlannedChanges::isRunning).isPresent();
         GroupView view = group.view();
         Optional<Summaries> ofVoter = view.voter() ? Optional.of(local()) : askVoter(view);
         Optional<ClusterView.Details> details = cluster.flatMap(ClusterView::cluster);
@@ -145,7 +144,7 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
     }
 
     /** A node that is down on purpose degrades what runs on it. That is neither an alarm nor healthy. */
-    private static AreaSummary duringPlannedChange(AreaSummary summary) {
+    static AreaSummary duringPlannedChange(AreaSummary summary) {
         boolean needsNodes = summary.area() != Area.HOSTS && summary.area() != Area.BACKUPS;
         return needsNodes && summary.state() == AreaSummary.State.WARNING
                 ? new AreaSummary(

@@ -1,5 +1,6 @@
 package org.bowline.monitoring.status;
 
+import org.bowline.api.update.HostRollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -239,6 +240,26 @@ class IncidentsTest {
                     .extracting(Incident::page)
                     .isEqualTo(state == RolloutView.State.STOPPED ? List.of("/updates") : List.of());
         }
+    }
+
+    @Test
+    void onlyAHostThatARunningRolloutIsUpdatingMayBeUnreachable() {
+        assertThat(incidents(LOST, rollout(RolloutView.State.RUNNING, HostRollout.State.INSTALLING)))
+                .isEmpty();
+
+        assertThat(incidents(LOST, rollout(RolloutView.State.RUNNING, HostRollout.State.WAITING)))
+                .hasSize(1);
+        assertThat(incidents(LOST, rollout(RolloutView.State.RUNNING, HostRollout.State.AWAY)))
+                .hasSize(1);
+        assertThat(incidents(LOST, rollout(RolloutView.State.STOPPED, HostRollout.State.INSTALLING)))
+                .hasSize(1);
+    }
+
+    private static PlannedChanges rollout(RolloutView.State state, HostRollout.State ofHost) {
+        HostRollout lane = new HostRollout(LOST.id(), LOST.name(), 0, ofHost, Optional.empty(), Instant.EPOCH);
+        RolloutView rollout = new RolloutView(
+                "1", Optional.empty(), "0.1.1", state, Optional.empty(), Actor.SYSTEM, Instant.EPOCH, List.of(lane));
+        return PlannedChanges.of(Set.of(), Optional.of(rollout), Optional.empty());
     }
 
     @Test

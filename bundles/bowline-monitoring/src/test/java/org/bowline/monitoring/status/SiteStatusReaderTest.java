@@ -157,6 +157,35 @@ class SiteStatusReaderTest {
     }
 
     @Test
+    void aPlannedChangeExplainsOnlyTheWarningsOfAreasThatNeedNodes() {
+        assertThat(duringPlannedChange(Area.APPLICATIONS, State.WARNING)).isEqualTo(State.BUSY);
+
+        assertThat(duringPlannedChange(Area.APPLICATIONS, State.DOWN)).isEqualTo(State.DOWN);
+        assertThat(duringPlannedChange(Area.APPLICATIONS, State.UNKNOWN)).isEqualTo(State.UNKNOWN);
+        assertThat(duringPlannedChange(Area.BACKUPS, State.WARNING)).isEqualTo(State.WARNING);
+    }
+
+    private static State duringPlannedChange(Area area, State state) {
+        return SiteStatusReader.duringPlannedChange(new Reporting(area, state).area())
+                .state();
+    }
+
+    @Test
+    void anOutageReachesAFollowerEvenBehindAThousandOtherProblems() {
+        Reason reason = new Reason("Something is wrong", "");
+        List<SiteCheck.Finding> findings = new ArrayList<>();
+        for (int number = 0; number <= 1000; number++) {
+            findings.add(new SiteCheck.Finding("volume/" + number, reason, "/volumes", number == 1000));
+        }
+
+        assertThat(new SiteStatusReader.Summaries(List.of(), findings)
+                        .shortened()
+                        .problems())
+                .hasSize(300)
+                .endsWith(findings.get(1000));
+    }
+
+    @Test
     void theAreaOfAModuleThatIsNotRunningIsUnknown() {
         TestSiteProblems.run(leader.problems, leader.problems.checks().subList(1, 3));
 
