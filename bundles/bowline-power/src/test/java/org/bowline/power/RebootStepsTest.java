@@ -140,6 +140,15 @@ class RebootStepsTest implements RebootSteps.Hosts, NodeDrainer {
     }
 
     @Test
+    void onlyTheCurrentHostCountsAsRestartingAndOnlyWhileItsRebootCanSucceed() throws IOException {
+        RebootJob rebooting = proceed().state();
+
+        assertThat(rebooting.restartingHosts()).containsExactly(BETA);
+        assertThat(rebooting.at(Stage.CHECK).restartingHosts()).isEmpty();
+        assertThat(rebooting.at(Stage.UNDO).restartingHosts()).isEmpty();
+    }
+
+    @Test
     void theNextHostWaitsForTheBootTheRoleAndTheWorkloads() throws IOException {
         refused = Set.of(Step.STOP_ROLE);
         assertWaitsAt(Stage.AWAIT_HOST, "has not gone down");
