@@ -140,9 +140,11 @@ public final class StatusRules {
                 objects.map(state -> WorkloadRules.list(state, lost)).orElse(List.of());
 
         Set<Reason> problems = new LinkedHashSet<>();
-        apiProblem.ifPresent(outage -> problems.addAll(apiCauses()));
+        if (apiProblem.isPresent()) {
+            problems.addAll(apiCauses());
+            problems.add(apiProblem.get());
+        }
         problems.addAll(hostProblems());
-        apiProblem.ifPresent(problems::add);
         problems.addAll(networkProblems());
         objects.ifPresent(state -> {
             problems.addAll(detachedClaims());
