@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.audit.Audit;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.BackupPart.Kind;
 import org.bowline.base.file.StateFile;
@@ -34,6 +36,7 @@ final class BackupParts {
     private final StateFile file;
     private final List<BackupPart> registered = new ArrayList<>();
     private final Map<String, Kind> known = new TreeMap<>(); // by directory
+    private final ReentrantLock writingSite = new ReentrantLock();
 
     /** A part whose module is not running. All of its files are included, subject to a per-file limit in bytes. */
     record Absent(String directory, long limit) implements BackupPart {
@@ -146,6 +149,35 @@ final class BackupParts {
                 .filter(part -> scope.includes(part.kind()))
                 .sorted(Comparator.comparing(BackupPart::kind))
                 .toList();
+    }
+
+    /**
+     * Runs the only site backup of this host, and notifies the parts if it succeeds. A caller that also verifies the
+     * file nests the calls, so that the parts are notified only afterwards.
+     *
+     * @throws RefusedException {@link Backups#BUSY} while another thread runs a site backup
+     */
+    <T> T runSiteBackup(Audit.Action<T> backup) throws IOException {
+        if (!writingSite.tryLock()) {
+            throw new RefusedException(Backups.BUSY, "This host is writing another site backup");
+        }
+        try {
+            T result = backup.run();
+            if (writingSite.getHoldCount() == 1) {
+                registered().forEach(BackupParts::notifyWritten);
+            }
+            return result;
+        } finally {
+            writingSite.unlock();
+        }
+    }
+
+    private static void notifyWritten(BackupPart part) {
+        try {
+            part.onSiteBackupWritten();
+        } catch (IOException e) {
+            LOG.warn("The site backup was written, but {} cannot record that: {}", part.directory(), e.getMessage());
+        }
     }
 
     /** Returns the sum of the parts' {@link BackupPart#estimateSize}. */

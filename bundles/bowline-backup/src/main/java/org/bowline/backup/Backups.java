@@ -94,7 +94,6 @@ public final class Backups {
     private final RestorePlanner planner;
     private final Path folder;
     private final ReentrantLock restoring = new ReentrantLock();
-    private final ReentrantLock writingSite = new ReentrantLock();
 
     @Activate // wiring only
     public Backups(
@@ -183,14 +182,7 @@ public final class Backups {
         if (keys.isEmpty()) {
             throw new RefusedException(NO_KEY, "The site has no backup key");
         }
-        if (!writingSite.tryLock()) {
-            throw new RefusedException(BUSY, "This host is writing another site backup");
-        }
-        try {
-            return write(scope, keys, backup);
-        } finally {
-            writingSite.unlock();
-        }
+        return parts.runSiteBackup(() -> write(scope, keys, backup));
     }
 
     private List<String> write(BackupScope scope, List<String> keys, OutputStream backup) throws IOException {

@@ -348,10 +348,10 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 .toList();
         BackupScope scope = BackupScope.AVAILABLE_SITE;
         BackupAttempts.Writer writer = out -> backups.write(scope, keys, untilClosed(out), Actor.SYSTEM);
-        return directory.add(
+        return backups.parts.runSiteBackup(() -> directory.add(
                 values.keep(),
                 out -> attempts.track(scope, true, out, writer),
-                in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), "")));
+                in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), ""))));
     }
 
     private OutputStream untilClosed(OutputStream out) {

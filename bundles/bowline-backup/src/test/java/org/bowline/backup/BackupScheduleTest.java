@@ -268,6 +268,54 @@ class BackupScheduleTest {
         assertThat(site.status().manual()).isEmpty();
     }
 
+    private static final class Notified implements BackupPart {
+        private boolean damaged;
+        private int notifications;
+
+        @Override
+        public String directory() {
+            return "notified";
+        }
+
+        @Override
+        public boolean includes(String path) {
+            return true;
+        }
+
+        @Override
+        public Optional<Verifier> verifier() throws IOException {
+            if (damaged) {
+                throw new IOException("damaged");
+            }
+            return Optional.empty();
+        }
+
+        @Override
+        public void onSiteBackupWritten() throws IOException {
+            notifications++;
+            throw new IOException("No quorum");
+        }
+    }
+
+    @Test
+    void aPartLearnsOnlyOfSiteBackupsThatHaveSucceeded(@TempDir Path disk) throws IOException {
+        syncContent();
+        Notified part = new Notified();
+        machine.backups.parts.add(part);
+        BackupDirectory directory = new BackupDirectory(disk, "series");
+        BackupSettings.Values values = BackupSettings.Values.read(settings);
+
+        site.write(BackupScope.CONTENT, OutputStream.nullOutputStream(), Actor.SYSTEM);
+        part.damaged = true;
+        assertThatThrownBy(() -> site.writeVerified(directory, values)).hasMessageContaining("damaged");
+        assertThat(part.notifications).isZero();
+
+        part.damaged = false;
+        site.writeVerified(directory, values);
+        site.write(BackupScope.SITE, OutputStream.nullOutputStream(), Actor.SYSTEM);
+        assertThat(part.notifications).isEqualTo(2);
+    }
+
     @Test
     void theTotalCountsOnlyThePartsInTheBackup() {
         machine.backups.parts.add(new Volumes(true));

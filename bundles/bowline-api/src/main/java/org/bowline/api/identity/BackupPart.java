@@ -127,6 +127,14 @@ public interface BackupPart {
     }
 
     /**
+     * Called once the site backup of the last {@link #write} has been written to its end, and has been verified if it
+     * is a scheduled one. May block on the group's commit. A failure is logged, and does not fail the backup.
+     *
+     * @since 1.8
+     */
+    default void onSiteBackupWritten() throws IOException {}
+
+    /**
      * Validates the unpacked files before they replace anything, using the same parsers that the module uses at
      * startup. This method may add files.
      *
