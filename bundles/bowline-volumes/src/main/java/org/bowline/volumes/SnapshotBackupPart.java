@@ -248,8 +248,10 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     @Override
     public void write(Path directory, Archive archive) throws IOException {
         Prepared backup = Objects.requireNonNull(prepared, "the backup has not been prepared");
-        // An empty index makes a restore forget the snapshots that the backup omits.
-        if (!backup.selection().snapshots().isEmpty() || !catalog.index().all().isEmpty()) {
+        // An empty index makes a restore forget the snapshots that the backup omits. The keys also open later ones.
+        if (!backup.selection().snapshots().isEmpty()
+                || !catalog.index().all().isEmpty()
+                || !local.keys().all().isEmpty()) {
             local.use(store -> {
                 List<Snapshot> snapshots = toWrite(backup);
                 for (Snapshot snapshot : snapshots) {

@@ -34,13 +34,6 @@ import org.bowline.volumes.tree.TreeWalk;
 import org.junit.jupiter.api.Test;
 
 class VolumeBackupApiIT extends VolumeScenario {
-    private SnapshotBackupPart backupPart() {
-        SnapshotBackupPart part = new SnapshotBackupPart(
-                a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator, a.snapshotter);
-        resources.push(part::close);
-        return part;
-    }
-
     @Test
     void anUpgradeAndABackupLearnOfAFailedSnapshot() throws Exception {
         a.startRunner();
@@ -156,7 +149,7 @@ class VolumeBackupApiIT extends VolumeScenario {
         assertRefused(SnapshotRefusals.BUSY, backupPart()::prepareBackup);
     }
 
-    private static void write(SnapshotBackupPart part, Path unpacked) throws IOException {
+    static void write(SnapshotBackupPart part, Path unpacked) throws IOException {
         try (BackupPart.Verifier verifier = part.verifier().orElseThrow()) {
             part.write(unpacked, new BackupPart.Archive() {
                 @Override

@@ -27,6 +27,7 @@ import org.bowline.testkit.InterruptedSteps;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.volumes.ApplicationVolumes;
+import org.bowline.volumes.SnapshotBackupPart;
 import org.bowline.volumes.Snapshots;
 import org.bowline.volumes.SpaceMonitor;
 import org.bowline.volumes.TestSite;
@@ -284,5 +285,12 @@ abstract class VolumeScenario {
     void awaitSuccess() {
         await().until(() -> !a.jobs.history(namespace).isEmpty() && lastJob().finished());
         assertThat(lastJob().progress().failure()).isEmpty();
+    }
+
+    SnapshotBackupPart backupPart() {
+        SnapshotBackupPart part = new SnapshotBackupPart(
+                a.agent.group, a.catalog, a.jobs, a.reader, a.agent.store, a.agent.replicator, a.snapshotter);
+        resources.push(part::close);
+        return part;
     }
 }
