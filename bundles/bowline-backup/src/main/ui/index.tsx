@@ -32,13 +32,14 @@ function stateOf({ destination, problem, time }: BackupStatus): [Tone, string] {
   return time ? ['good', 'Scheduled'] : ['busy', 'Waiting for the first backup'];
 }
 
-/** `?setup` opens the dialog for the schedule. */
+/** `?setup` opens the dialog for the schedule, and `?now` the one for a download. */
 function SiteCard() {
   const { status, failed, stale, reload } = useStatus<BackupStatus>(STATUS);
   const follower = useAgent().groupRole === 'follower';
   const blocked = useRole('admin') ?? (follower ? 'Back up the site on a leader.' : null);
   const [opened, open] = useState(false);
-  const requested = useQuery('setup') !== null;
+  const setup = useQuery('setup') !== null;
+  const now = useQuery('now') !== null;
   const close = () => {
     open(false);
     replace('/backups');
@@ -64,11 +65,12 @@ function SiteCard() {
     <Card title="Site backup" hint="One encrypted file with everything, including application data." actions={actions}>
       <ProblemNotice problem={failed} />
       {!status && !failed && <Loading text="Reading the status" />}
-      {requested && blocked && <Notice kind="info">{blocked}</Notice>}
+      {(setup || now) && blocked && <Notice kind="info">{blocked}</Notice>}
       {status?.problem && <Notice kind="warn">{sentence(withLocalTimes(status.problem))}</Notice>}
       {running && !stale && <Progress attempt={running} />}
       {status && <Facts status={status} />}
-      {status && !blocked && (opened || requested) && <ScheduleDialog status={status} reload={reload} onClose={close} />}
+      {status && !blocked && (opened || setup) && <ScheduleDialog status={status} reload={reload} onClose={close} />}
+      {status && !blocked && now && <DownloadDialog site status={status} reload={reload} onClose={close} />}
     </Card>
   );
 }

@@ -49,7 +49,7 @@ export function List() {
               actions
               items={claims}
               textOf={([volume]) => `${volume.claim} ${volume.hostName} ${volume.state}`}
-              isUrgent={(volumes) => volumes.some((one) => one.problem || one.state === 'degraded')}
+              isUrgent={(volumes) => volumes.some((one) => one.problem)}
               row={(volumes) => <Row key={volumes[0].claim} volumes={volumes} stale={stale} shared={shared} />}
             />
           </>

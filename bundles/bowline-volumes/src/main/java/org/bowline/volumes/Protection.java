@@ -28,6 +28,9 @@ import org.bowline.volumes.state.SnapshotRefusals;
 record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String failure, Instant now) {
     private static final Duration FIRST_COPY = Duration.ofMinutes(5);
 
+    /** The Overview's checklist asks for backups only after the first application, so a new site needs some time. */
+    private static final Duration FIRST_BACKUP = Duration.ofHours(1);
+
     private record Verdict(State state, String note, Optional<Reason> problem) {
         static Verdict expected(State state, String note) {
             return new Verdict(state, note, Optional.empty());
@@ -44,7 +47,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
 
     VolumeStatus status(String activity) {
         Verdict verdict = switch (volume.use()) {
-            case BOUND -> unavailability().orElseGet(() -> blameLostNode(protection()));
+            case BOUND -> unavailability().orElseGet(() -> checkKey(blameLostNode(protection())));
             case UNUSED -> unavailability().orElseGet(this::unused);
             case REPLACED -> Verdict.expected(State.REPLACED, describeReplaced());
             case UNRECORDED -> unrecorded();
@@ -141,8 +144,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
             return Verdict.expected(State.UNPROTECTED, "The settings exclude this namespace");
         }
         if (newestWithCopies(1).isEmpty()) {
-            boolean isNew = Duration.between(volume.created(), now).abs().compareTo(FIRST_COPY) < 0;
-            return isNew && failure.isEmpty() && !needsNode()
+            return isYoungerThan(FIRST_COPY) && failure.isEmpty() && !needsNode()
                     ? Verdict.expected(State.UNPROTECTED, "The first copy is pending")
                     : Verdict.problem(State.UNPROTECTED, describe("is unprotected"), howToProtect());
         }
@@ -155,20 +157,35 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         }
         return policy.copies() == 0
                 ? Verdict.expected(State.UNPROTECTED, "The settings ask for local snapshots only")
-                : protectionOfKey(newestWithCopies(1).orElseThrow());
+                : Verdict.expected(State.PROTECTED, "");
     }
 
-    /** This is not reported as a problem, because only the user knows whether a site backup still exists. */
-    private Verdict protectionOfKey(Snapshot newest) {
+    /** The copies of an otherwise protected volume are useless if its host is lost together with their only key. */
+    private Verdict checkKey(Verdict ofCopies) {
+        if (ofCopies.state() != State.PROTECTED) {
+            return ofCopies;
+        }
+        Snapshot newest = newestWithCopies(1).orElseThrow();
         List<HostId> keyHolders = cluster.copies().reachableKeyHolders(newest);
-        if (keyHolders.size() > 1) {
-            return Verdict.expected(State.PROTECTED, "");
+        if (keyHolders.size() > 1 || cluster.copies().hasBackedUpKey(newest)) {
+            return ofCopies;
         }
         HostId only = keyHolders.get(0);
-        return Verdict.expected(
-                only.equals(volume.source().host()) ? State.DEGRADED : State.PROTECTED,
-                "Only " + cluster.name(only)
-                        + " has the key of the copies. If that host is lost, they are useless without a site backup that has the key");
+        String cause = "Only " + cluster.name(only) + " has the key of the copies";
+        String advice = cause + ". Back up the site, so that they can be restored if that host is lost";
+        if (!only.equals(volume.source().host())) {
+            return Verdict.expected(State.PROTECTED, advice);
+        }
+        if (isYoungerThan(FIRST_BACKUP)) {
+            return Verdict.expected(State.DEGRADED, advice);
+        }
+        Reason reason = new Reason(
+                SnapshotRefusals.KEY_NOT_BACKED_UP, cause + ", so they cannot be restored if that host is lost");
+        return new Verdict(State.DEGRADED, "", Optional.of(reason));
+    }
+
+    private boolean isYoungerThan(Duration age) {
+        return Duration.between(volume.created(), now).abs().compareTo(age) < 0;
     }
 
     private boolean lacksKey() {

@@ -12,15 +12,13 @@ import org.bowline.spi.monitoring.SummaryRule;
 
 /** Summarises how well the volumes that are in use are protected, for the site's status. */
 final class ProtectionSummary {
-    /** Most important first. A volume that has no copy yet, or none by choice, is neither green nor an alarm. */
+    /** Most important first. A volume that is new, or has no copy by choice, is neither green nor an alarm. */
     private static final List<SummaryRule<VolumeStatus>> RULES = List.of(
             rule(is(VolumeStatus.State.UNAVAILABLE), State.DOWN, "unavailable"),
             rule(is(VolumeStatus.State.UNKNOWN), State.UNKNOWN, "unknown"),
-            rule(
-                    is(VolumeStatus.State.UNPROTECTED).and(one -> one.problem().isPresent()),
-                    State.WARNING,
-                    "unprotected"),
-            rule(is(VolumeStatus.State.DEGRADED), State.WARNING, "degraded"),
+            rule(isReported(VolumeStatus.State.UNPROTECTED), State.WARNING, "unprotected"),
+            rule(isReported(VolumeStatus.State.DEGRADED), State.WARNING, "degraded"),
+            rule(is(VolumeStatus.State.DEGRADED), State.NONE, "without backup"),
             rule(is(VolumeStatus.State.UNPROTECTED), State.NONE, "not copied"));
 
     private ProtectionSummary() {}
@@ -31,6 +29,10 @@ final class ProtectionSummary {
 
     private static Predicate<VolumeStatus> is(VolumeStatus.State state) {
         return volume -> volume.state() == state;
+    }
+
+    private static Predicate<VolumeStatus> isReported(VolumeStatus.State state) {
+        return is(state).and(volume -> volume.problem().isPresent());
     }
 
     static AreaSummary of(List<VolumeStatus> inUse) {

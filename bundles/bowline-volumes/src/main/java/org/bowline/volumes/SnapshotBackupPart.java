@@ -83,6 +83,7 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     private final Snapshotter snapshotter;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-snapshots-import", this::round);
     private volatile @Nullable Prepared prepared;
+    private volatile Set<String> writtenKeys = Set.of(); // the ids in the backup that was written last
     private volatile List<Finding> problems = List.of();
 
     @Reference
@@ -248,6 +249,7 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     @Override
     public void write(Path directory, Archive archive) throws IOException {
         Prepared backup = Objects.requireNonNull(prepared, "the backup has not been prepared");
+        writtenKeys = Set.of();
         // An empty index makes a restore forget the snapshots that the backup omits. The keys also open later ones.
         if (!backup.selection().snapshots().isEmpty()
                 || !catalog.index().all().isEmpty()
@@ -260,10 +262,18 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
                 List<MasterKey> keys = local.keys().all(); // all of them, for the copies on hosts that survive
                 requireKeys(snapshots, keys);
                 archive.add(KEYS, Json.bytes(keys));
+                writtenKeys = idsOf(keys);
                 archive.add(INDEX, Json.bytes(snapshots));
                 ChunkFiles.write(store, snapshots.stream().map(Snapshot::root).toList(), archive);
                 return snapshots;
             });
+        }
+    }
+
+    @Override
+    public void onSiteBackupWritten() throws IOException {
+        if (!writtenKeys.isEmpty()) {
+            catalog.keyHolders().setBackedUp(writtenKeys);
         }
     }
 
@@ -279,8 +289,12 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
         }
     }
 
+    private static Set<String> idsOf(List<MasterKey> keys) {
+        return keys.stream().map(MasterKey::id).collect(Collectors.toSet());
+    }
+
     private static void requireKeys(List<Snapshot> snapshots, List<MasterKey> keys) throws IOException {
-        Set<String> ids = keys.stream().map(MasterKey::id).collect(Collectors.toSet());
+        Set<String> ids = idsOf(keys);
         for (Snapshot snapshot : snapshots) {
             if (!ids.contains(snapshot.key().master())) {
                 throw new IOException(KEYS + " lacks the key for the snapshot of "
@@ -337,8 +351,10 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
     }
 
     private void importAll(Path directory) throws IOException {
-        local.keys().add(readKeys(directory));
+        List<MasterKey> keys = readKeys(directory);
+        local.keys().add(keys);
         local.keys().publish();
+        catalog.keyHolders().setBackedUp(idsOf(keys)); // a backup cannot contain its own record
         for (Path file : FileTree.children(directory)) {
             if (ChunkFiles.isChunkFile(file.getFileName().toString())) {
                 local.use(store -> importChunks(store, file));

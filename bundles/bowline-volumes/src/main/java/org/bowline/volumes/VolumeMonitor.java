@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,17 +156,44 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
         }
     }
 
-    /** Reports one unrecorded volume for each host, because a hostile host can invent any number. */
     @Override
     public List<Finding> problems() {
+        return findings(monitored());
+    }
+
+    /**
+     * Reports one unrecorded volume for each host, because a hostile host can invent any number. The volumes that need
+     * a site backup share one finding.
+     */
+    static List<Finding> findings(List<VolumeStatus> volumes) {
         Map<String, Finding> findings = new LinkedHashMap<>();
-        for (VolumeStatus volume : monitored()) {
+        List<VolumeStatus> needingBackup = new ArrayList<>();
+        for (VolumeStatus volume : volumes) {
             String key = volume.state() == State.UNRECORDED
                     ? "unrecorded-volume/" + volume.hostName()
                     : "volume/" + volume.claim();
-            volume.problem().ifPresent(reason -> findings.putIfAbsent(key, finding(key, volume, reason)));
+            volume.problem().ifPresent(reason -> {
+                if (reason.is(SnapshotRefusals.KEY_NOT_BACKED_UP)) {
+                    needingBackup.add(volume);
+                } else {
+                    findings.putIfAbsent(key, finding(key, volume, reason));
+                }
+            });
         }
-        return List.copyOf(findings.values());
+        List<Finding> all = new ArrayList<>(findings.values());
+        if (!needingBackup.isEmpty()) {
+            all.add(backupNeeded(needingBackup));
+        }
+        return all;
+    }
+
+    private static Finding backupNeeded(List<VolumeStatus> volumes) {
+        String claims =
+                AreaSummary.names(volumes.stream().map(VolumeStatus::claim).toList());
+        Reason cause = volumes.get(0).problem().orElseThrow();
+        Reason reason =
+                new Reason(cause.refusal(), "A site backup is needed to protect " + claims + ". " + cause.detail());
+        return new Finding("snapshot-key", reason, "/backups?now", false, false, "Back up the site");
     }
 
     private static Finding finding(String subject, VolumeStatus volume, Reason reason) {

@@ -41,7 +41,7 @@ public record VolumeStatus(
 
         /**
          * Another node has a recent snapshot, but a copy is missing, the last snapshot failed, or only the volume's
-         * host has the key.
+         * host has the key, which is in no site backup.
          */
         @JsonProperty("degraded")
         DEGRADED,

@@ -37,13 +37,15 @@ class ProtectionSummaryTest {
     }
 
     @Test
-    void aDegradedVolumeIsAWarningEvenIfItIsNotListedAsAProblem() {
+    void aDegradedVolumeIsAWarningOnlyIfAnIncidentExplainsIt() {
+        assertThat(besideAProtectedOne(VolumeStatus.State.DEGRADED, "", true).state())
+                .isEqualTo(State.WARNING);
         assertThat(besideAProtectedOne(VolumeStatus.State.DEGRADED, "Only edge-1 has the key", false))
                 .isEqualTo(new AreaSummary(
                         Area.DATA_PROTECTION,
-                        State.WARNING,
+                        State.NONE,
                         "2 volumes",
-                        "1 degraded",
+                        "1 without backup",
                         "Only edge-1 has the key (shop/data)"));
     }
 

@@ -11,6 +11,7 @@ import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.identity.HostId;
 import org.bowline.spi.monitoring.SharedCause;
@@ -21,6 +22,7 @@ import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.bowline.volumes.tree.TestTree;
 import org.junit.jupiter.api.Test;
 
 class ProtectionTest {
@@ -284,7 +286,8 @@ class ProtectionTest {
 
         cluster.lost.add(TestCluster.D);
         assertThat(state("")).isEqualTo(State.DEGRADED);
-        assertThat(status(0, "").note()).contains("edge-a", "site backup");
+        assertThat(problem().detail()).contains("edge-a", "key");
+        assertThat(SharedCause.LOST_HOST.explains(problem())).isFalse();
 
         cluster.keyHolders.remove(A);
         assertThat(state("")).isEqualTo(State.UNPROTECTED);
@@ -295,7 +298,42 @@ class ProtectionTest {
 
         cluster.lost.clear();
         assertThat(state("")).isEqualTo(State.PROTECTED);
-        assertThat(status(0, "").note()).contains("edge-d", "site backup");
+        assertThat(status(0, "").note()).contains("edge-d", "Back up the site");
+    }
+
+    @Test
+    void theVolumesBesideTheOnlyKeyShareOneFindingUntilABackupHasThatKey() {
+        cluster.keyHolders.retainAll(List.of(A));
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.add(cluster.addVolume("wiki/data", A, Use.BOUND), SCHEDULED, 1, A, B, C);
+        cluster.backedUpKeys.add("the key before a rotation");
+
+        assertThat(VolumeMonitor.findings(List.of(status(0, ""), status(1, ""))))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.reason().detail()).contains("shop/data, wiki/data", "edge-a");
+                    assertThat(finding.page()).startsWith("/backups");
+                    assertThat(finding.alert()).isFalse();
+                });
+
+        cluster.backedUpKeys.add(TestTree.MASTER.id());
+        assertThat(status(0, ""))
+                .extracting(VolumeStatus::state, VolumeStatus::note, VolumeStatus::problem)
+                .containsExactly(State.PROTECTED, "", Optional.empty());
+    }
+
+    @Test
+    void aMissingBackupOfTheKeyIsNoProblemDuringTheFirstHour() {
+        cluster.keyHolders.retainAll(List.of(A));
+        cluster.add(SCHEDULED, 1, A, B, C);
+
+        cluster.createdSecondsAgo(3599);
+        assertThat(state("")).isEqualTo(State.DEGRADED);
+        assertThat(status(0, "").note()).contains("Back up the site");
+        assertThat(status(0, "").problem()).isEmpty();
+
+        cluster.createdSecondsAgo(3600);
+        assertThat(problem().is(SnapshotRefusals.KEY_NOT_BACKED_UP)).isTrue();
     }
 
     @Test

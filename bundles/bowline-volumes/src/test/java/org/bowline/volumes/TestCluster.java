@@ -58,6 +58,7 @@ public final class TestCluster {
     public final List<String> autoRestore = new ArrayList<>();
     public final Source data = addVolume("shop/data", A, Use.BOUND);
     public int copies = 2;
+    public final Set<String> backedUpKeys = new HashSet<>();
 
     private static HostId host(String letter) {
         return new HostId(letter.repeat(HostId.LENGTH));
@@ -148,7 +149,8 @@ public final class TestCluster {
                 new Copies(
                         reports,
                         keyHolders.stream()
-                                .collect(Collectors.toMap(host -> host, host -> Set.of(TestTree.MASTER.id())))),
+                                .collect(Collectors.toMap(host -> host, host -> Set.of(TestTree.MASTER.id()))),
+                        backedUpKeys),
                 policy);
     }
 }

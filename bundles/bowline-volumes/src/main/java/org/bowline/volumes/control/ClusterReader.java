@@ -176,7 +176,7 @@ public final class ClusterReader {
                 all.stolen(),
                 all.volumes(),
                 all.snapshots(),
-                new Copies(stopped, all.copies().keys()),
+                new Copies(stopped, all.copies().keys(), all.copies().backedUp()),
                 all.policy());
     }
 

@@ -101,9 +101,12 @@ public final class VolumeCommands {
                     if (inUse && !volume.note().isEmpty()) {
                         out.progress("%s: %s.", volume.claim(), volume.note());
                     }
-                    volume.problem()
-                            .ifPresent(problem -> out.warn(CommandOutput.sentence(problem.detail(), problem.fix())));
                 }
+                volumes.items().stream()
+                        .flatMap(volume -> volume.problem().stream())
+                        .map(problem -> CommandOutput.sentence(problem.detail(), problem.fix()))
+                        .distinct()
+                        .forEach(out::warn);
                 volumes.ageSeconds().ifPresent(age -> out.progress("Status age: %d s", age));
             }
             return OK;

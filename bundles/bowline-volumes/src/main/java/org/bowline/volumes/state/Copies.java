@@ -14,8 +14,9 @@ import org.bowline.api.identity.HostId;
  *
  * @param reports the reports of the reachable hosts
  * @param keys the ids of the master keys that each linked host has
+ * @param backedUp the ids of the master keys in the last site backup
  */
-public record Copies(Map<HostId, HolderReport> reports, Map<HostId, Set<String>> keys) {
+public record Copies(Map<HostId, HolderReport> reports, Map<HostId, Set<String>> keys, Set<String> backedUp) {
     /** Returns the reachable hosts that have the whole snapshot on disk, sorted by id. */
     public List<HostId> of(Snapshot snapshot) {
         return snapshot.holders().entrySet().stream()
@@ -55,6 +56,11 @@ public record Copies(Map<HostId, HolderReport> reports, Map<HostId, Set<String>>
     /** Returns whether a linked host can decrypt the snapshot, even if it is unreachable now. */
     public boolean hasLinkedKeyHolder(Snapshot snapshot) {
         return !keyHolders(snapshot).isEmpty();
+    }
+
+    /** Returns whether a site backup can decrypt the snapshot, provided that the user still has that file. */
+    public boolean hasBackedUpKey(Snapshot snapshot) {
+        return backedUp.contains(snapshot.key().master());
     }
 
     public List<HostId> reachableKeyHolders(Snapshot snapshot) {

@@ -14,18 +14,24 @@ import org.bowline.api.group.Slice;
 import org.bowline.api.identity.HostId;
 
 /**
- * Records which hosts have which master keys. It is in the group's state, so it also covers hosts that are offline. It
- * has only the keys' ids. Thread-safe. Reads do not block; changes wait for their commit.
+ * Records which master keys the hosts and the last site backup have. It is in the group's state, so it also covers
+ * hosts that are offline. It has only the keys' ids. Thread-safe. Reads do not block; changes wait for their commit.
  */
 public final class KeyHolders {
+    private static final String LAST = "last";
+
     private record Holding(HostId host, Set<String> keys) {}
+
+    private record Backup(Set<String> keys) {}
 
     private final Group group;
     private final Slice<Holding> holdings;
+    private final Slice<Backup> backups;
 
     KeyHolders(Group group) {
         this.group = group;
         holdings = group.slice("snapshot-key-holders", Holding.class);
+        backups = group.slice("snapshot-keys-backed-up", Backup.class);
     }
 
     public Set<String> of(HostId host) {
@@ -52,6 +58,17 @@ public final class KeyHolders {
                     ? holdings.remove(host.value())
                     : holdings.put(host.value(), new Holding(host, keys));
             group.commit(Commit.of(Actor.SYSTEM, change));
+        }
+    }
+
+    Set<String> backedUp() {
+        return backups.get(LAST).map(entry -> entry.value().keys()).orElse(Set.of());
+    }
+
+    /** Commits only if the keys have changed. */
+    public void setBackedUp(Set<String> keys) throws IOException {
+        if (!backedUp().equals(keys)) {
+            group.commit(Commit.of(Actor.SYSTEM, backups.put(LAST, new Backup(keys))));
         }
     }
 }

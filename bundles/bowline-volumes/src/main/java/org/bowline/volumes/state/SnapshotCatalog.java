@@ -155,7 +155,7 @@ public final class SnapshotCatalog {
                         .flatMap(json -> Json.parse(json, HolderReport.class))
                         .filter(parsed -> groupId.equals(parsed.group()))
                         .ifPresent(parsed -> reports.put(host, parsed)));
-        return new Copies(reports, keyHolders.all());
+        return new Copies(reports, keyHolders.all(), keyHolders.backedUp());
     }
 
     /** @param report this host's report, or null to withdraw it */

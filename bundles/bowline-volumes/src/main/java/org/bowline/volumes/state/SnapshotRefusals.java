@@ -28,6 +28,11 @@ public final class SnapshotRefusals {
             409,
             "The snapshot cannot be decrypted",
             "Bring back or link a host that was a control-plane node when the snapshot was taken, or restore a site backup.");
+    public static final RefusalType KEY_NOT_BACKED_UP = RefusalType.of(
+            "snapshot-key-not-backed-up",
+            409,
+            "The key of the snapshots is in no site backup",
+            "Back up the site, and keep the file on another machine or disk. The backup contains the key.");
     public static final RefusalType AGENT_DOWN = RefusalType.of(
             "volume-agent-unavailable",
             503,

@@ -215,6 +215,7 @@ class VolumeBackupApiIT extends VolumeScenario {
                         () -> a.records.get(unused.claim()).orElseThrow().source(),
                         one -> one.host().equals(a.id));
         assertThat(rows(restored)).hasContent("kept");
+        assertThat(a.catalog.index().all()).allMatch(a.catalog.copies()::hasBackedUpKey);
     }
 
     @Test

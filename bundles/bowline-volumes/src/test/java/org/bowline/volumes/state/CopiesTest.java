@@ -9,6 +9,7 @@ import static org.bowline.volumes.state.Snapshot.Trigger.SCHEDULED;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bowline.api.identity.HostId;
 import org.bowline.volumes.TestCluster;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,9 @@ class CopiesTest {
         cluster.failing.add(C);
         Map<HostId, HolderReport> reports =
                 new HashMap<>(cluster.view().copies().reports());
-        assertThat(new Copies(reports, Map.of()).isSettled(snapshot)).isTrue();
+        assertThat(new Copies(reports, Map.of(), Set.of()).isSettled(snapshot)).isTrue();
 
         reports.put(C, new HolderReport("group", 0, 0, List.of(), 0, 0, false, ""));
-        assertThat(new Copies(reports, Map.of()).isSettled(snapshot)).isFalse();
+        assertThat(new Copies(reports, Map.of(), Set.of()).isSettled(snapshot)).isFalse();
     }
 }
