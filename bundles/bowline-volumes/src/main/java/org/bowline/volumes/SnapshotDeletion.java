@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Plan;
+import org.bowline.volumes.control.ClaimWarnings;
 import org.bowline.volumes.control.ClusterVolumes;
 import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.Copies;
@@ -46,19 +47,25 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
             plan.change("", "The snapshot " + snapshot.name() + " of " + claim + " is deleted from all hosts");
             plan.basedOn(Long.toString(snapshot.number()));
         }
+        ClaimWarnings warnings = new ClaimWarnings();
         for (String claim : claims) {
             List<Snapshot> remaining = index.ofClaim(claim).stream()
                     .filter(other -> !found.contains(other.name()) && copies.isAvailable(other))
                     .toList();
             if (remaining.isEmpty()) {
-                plan.warning("No reachable snapshot of " + claim + " remains").basedOn(claim);
+                warnings.add("No reachable snapshot of ", claim, " remains");
+                plan.basedOn(claim);
             } else if (remaining.stream().allMatch(Snapshot::isRecovered)) {
-                plan.warning("Only recovered snapshots of " + claim + " remain, which are never restored automatically")
-                        .basedOn("recovered " + claim);
+                warnings.add("Only recovered snapshots of ", claim, " remain, which are never restored automatically");
+                plan.basedOn("recovered " + claim);
             } else {
-                warnOfVolumesWithoutSnapshots(plan, claim, deleted, remaining);
+                for (String volume : volumesWithoutSnapshots(claim, deleted, remaining)) {
+                    warnings.add("No reachable snapshot of ", "the volume " + volume + " of " + claim, " remains");
+                    plan.basedOn(volume);
+                }
             }
         }
+        warnings.addTo(plan);
         warnOfRetakenSnapshots(plan, cluster, namespace, Set.copyOf(deleted));
         return new SnapshotDeletion(deleted, plan.build());
     }
@@ -77,17 +84,13 @@ record SnapshotDeletion(List<Snapshot> snapshots, Plan plan) {
     }
 
     /** The snapshots of a claim's other volumes may contain entirely different data. */
-    private static void warnOfVolumesWithoutSnapshots(
-            Plan.Builder plan, String claim, List<Snapshot> deleted, List<Snapshot> remaining) {
+    private static Set<String> volumesWithoutSnapshots(String claim, List<Snapshot> deleted, List<Snapshot> remaining) {
         Set<String> volumes = deleted.stream()
                 .map(Snapshot::source)
                 .filter(source -> source.claim().equals(claim))
                 .map(Snapshot.Source::volume)
                 .collect(Collectors.toCollection(TreeSet::new));
         remaining.forEach(snapshot -> volumes.remove(snapshot.source().volume()));
-        for (String volume : volumes) {
-            plan.warning("No reachable snapshot of the volume " + volume + " of " + claim + " remains")
-                    .basedOn(volume);
-        }
+        return volumes;
     }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.ClusterStorage;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
@@ -45,15 +47,17 @@ record DepartureRules(ClusterVolumes cluster) {
 
     Plan.Builder evacuation(HostId host, Optional<HostId> successor) {
         Plan.Builder plan = newPlan(List.of(host));
+        ClaimWarnings warnings = new ClaimWarnings();
         for (Volume volume : currentOn(host)) {
             Optional<String> obstacle = whyNotCopied(volume);
             if (obstacle.isPresent()) {
-                add(plan, volume, staysOn(host) + ", because " + obstacle.get());
-                warnUnavailable(plan, volume.source());
+                warnUnavailable(warnings, volume.source());
+                addLeftBehind(plan, warnings, volume, staysOn(host) + ", because " + obstacle.get());
             } else {
                 add(plan, volume, "first moves to " + target(successor) + " without loss, which restarts its pods");
             }
         }
+        warnings.addTo(plan);
         if (!toMove(Set.of(host)).isEmpty()) {
             warnOtherNode(plan, successor);
         }
@@ -70,6 +74,7 @@ record DepartureRules(ClusterVolumes cluster) {
         KeyLossWarning.of(host, cluster.name(host), cluster.snapshots(), cluster.copies())
                 .ifPresent(plan::warning);
         Map<String, Long> copies = new HashMap<>();
+        ClaimWarnings warnings = new ClaimWarnings();
         for (Volume volume : currentOn(host)) {
             Source source = volume.source();
             ClaimUsers known = users.get(source.namespace());
@@ -81,7 +86,7 @@ record DepartureRules(ClusterVolumes cluster) {
                         volume,
                         "is restored on %s from the snapshot %s"
                                 .formatted(target(successor), snapshot.get().name()));
-                new RestoreWarnings(cluster, now, plan).describeLoss(volume, snapshot.get());
+                new RestoreWarnings(cluster, now, warnings).describeLoss(volume, snapshot.get());
                 copies.put(source.volume(), snapshot.get().number());
             } else {
                 String wanted = group.size() > 1 ? "all volumes of its pods" : "it";
@@ -89,10 +94,10 @@ record DepartureRules(ClusterVolumes cluster) {
                         plan,
                         volume,
                         "is not restored, because the other reachable hosts have no readable snapshot of " + wanted);
-                plan.warning(
-                        "Pods that use %s stay down until you restore or reset the volume".formatted(source.claim()));
+                warnings.add("Pods that use ", source.claim(), " stay down until you restore or reset their volumes");
             }
         }
+        warnings.addTo(plan);
         if (!copies.isEmpty()) {
             warnOtherNode(plan, successor);
         }
@@ -171,10 +176,12 @@ record DepartureRules(ClusterVolumes cluster) {
         Plan.Builder plan = newPlan(List.of(host));
         KeyLossWarning.of(host, cluster.name(host), cluster.snapshots(), cluster.copies())
                 .ifPresent(plan::warning);
+        ClaimWarnings warnings = new ClaimWarnings();
         for (Volume volume : currentOn(host)) {
-            add(plan, volume, staysOn(host));
-            warnUnavailable(plan, volume.source());
+            warnUnavailable(warnings, volume.source());
+            addLeftBehind(plan, warnings, volume, staysOn(host));
         }
+        warnings.addTo(plan);
         return plan.build();
     }
 
@@ -186,6 +193,7 @@ record DepartureRules(ClusterVolumes cluster) {
         Plan.Builder plan = newPlan(hosts);
         List<Volume> current =
                 cluster.volumes().all().stream().filter(Volume::isCurrent).toList();
+        ClaimWarnings warnings = new ClaimWarnings();
         for (Volume volume : current) {
             Source source = volume.source();
             Optional<String> obstacle = whyNotCopied(volume);
@@ -194,10 +202,11 @@ record DepartureRules(ClusterVolumes cluster) {
             } else {
                 String why = obstacle.map(reason -> "because " + reason)
                         .orElse("until " + cluster.name(source.host()) + " is reachable");
-                add(plan, volume, staysOn(source.host()));
-                plan.warning("%s gets no last snapshot %s. %s".formatted(source.claim(), why, newestCopy(source)));
+                warnings.add("The data of ", source.claim(), " gets no last snapshot " + why);
+                addLeftBehind(plan, warnings, volume, staysOn(source.host()));
             }
         }
+        warnings.addTo(plan);
         if (!current.isEmpty()) {
             plan.stays(
                     "No volume is erased. In a new cluster with its host, a claim with the same namespace and name gets its volume back");
@@ -238,27 +247,39 @@ record DepartureRules(ClusterVolumes cluster) {
         return "stays on " + cluster.name(host);
     }
 
-    private static void add(Plan.Builder plan, Volume volume, String what) {
-        Long bytes = volume.bytes();
-        plan.change(volume.source().claim(), what, bytes == null || bytes == 0 ? "" : CommandOutput.size(bytes));
+    private static void add(Plan.Builder plan, Volume volume, String what, String... notes) {
+        Stream<String> size =
+                Stream.ofNullable(volume.bytes()).filter(bytes -> bytes != 0).map(CommandOutput::size);
+        String note = Stream.concat(size, Stream.of(notes)).collect(Collectors.joining("; "));
+        plan.change(volume.source().claim(), what, note);
         plan.basedOn(volume.source().volume());
     }
 
-    private void warnUnavailable(Plan.Builder plan, Source volume) {
-        plan.warning("Pods that use %s stay down until you restore a snapshot or add %s again. %s"
-                .formatted(volume.claim(), cluster.name(volume.host()), newestCopy(volume)));
+    /** Adds a volume that gets no further copy, with the time of its newest one. */
+    private void addLeftBehind(Plan.Builder plan, ClaimWarnings warnings, Volume volume, String what) {
+        Optional<Snapshot> newest = newestElsewhere(volume.source());
+        if (newest.isPresent()) {
+            Instant time = newest.get().time().truncatedTo(ChronoUnit.SECONDS);
+            add(plan, volume, what, "the newest copy is from " + time);
+        } else {
+            add(plan, volume, what);
+            warnings.add(
+                    "No other reachable host has a snapshot of ",
+                    volume.source().claim(),
+                    "");
+        }
+    }
+
+    private void warnUnavailable(ClaimWarnings warnings, Source volume) {
+        warnings.add(
+                "Pods that use ",
+                volume.claim(),
+                " stay down until you restore a snapshot or add " + cluster.name(volume.host()) + " again");
     }
 
     private Optional<Snapshot> newestElsewhere(Source volume) {
         return cluster.snapshots().ofVolume(volume.volume()).stream()
                 .filter(snapshot -> cluster.copies().isAvailableElsewhere(snapshot))
                 .findFirst();
-    }
-
-    private String newestCopy(Source volume) {
-        return newestElsewhere(volume)
-                .map(snapshot -> "The newest snapshot on another host is from "
-                        + snapshot.time().truncatedTo(ChronoUnit.SECONDS))
-                .orElse("No other reachable host has a snapshot of it");
     }
 }

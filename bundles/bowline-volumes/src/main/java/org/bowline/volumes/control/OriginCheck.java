@@ -82,26 +82,34 @@ record OriginCheck(Jobs jobs, SnapshotIndex snapshots) {
     /** Adds the origins and their differences to a job's plan. */
     Plan describe(Job job, Plan base) throws IOException {
         Plan.Builder plan = Plan.titled(base.title()).phrase(base.phrase()).include(base);
+        ClaimWarnings warnings = new ClaimWarnings();
         for (Job.Item item : job.items()) {
             String claim = item.to().claim();
             Optional<Origin> origin = restored(item).flatMap(Snapshot::origin);
             if (origin.isPresent()) {
-                describe(claim, origin.get(), plan);
+                describe(claim, origin.get(), plan, warnings);
             } else if (restored(item).isPresent() && hasApplication(claim)) {
-                plan.warning(claim + ": The version and the passwords that the snapshot was written with are unknown");
+                warnings.add(
+                        "", claim, ": The version and the passwords that the snapshot was written with are unknown");
             }
         }
+        warnings.addTo(plan);
         return plan.build();
     }
 
-    private void describe(String claim, Origin origin, Plan.Builder plan) throws IOException {
+    private void describe(String claim, Origin origin, Plan.Builder plan, ClaimWarnings warnings) throws IOException {
         plan.change(claim, "gets data that was written by " + origin.describe());
         List<String> mismatches = mismatches(claim, origin);
-        mismatches.forEach(text -> plan.warning(claim + ": " + text).basedOn(text));
+        for (String text : mismatches) {
+            warnings.add("", claim, ": " + text);
+            plan.basedOn(text);
+        }
         if (!mismatches.isEmpty()) {
-            plan.warning(
-                    "To run %s with its own version and values, uninstall %s, restore the snapshot, and install %s. While the passwords differ, the claim is not restored automatically"
-                            .formatted(claim, origin.application(), origin.version()));
+            warnings.add(
+                    "To run the data of ",
+                    claim,
+                    " with its own version and values, uninstall %s, restore the snapshot, and install %s. While the passwords differ, that data is not restored automatically"
+                            .formatted(origin.application(), origin.version()));
         }
     }
 

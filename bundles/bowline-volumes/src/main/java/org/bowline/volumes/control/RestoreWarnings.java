@@ -6,25 +6,24 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bowline.api.plan.Plan;
 import org.bowline.volumes.control.VolumeIndex.Use;
 import org.bowline.volumes.control.VolumeIndex.Volume;
 import org.bowline.volumes.state.Snapshot;
 
-/** Adds to a plan what a restore loses. */
-record RestoreWarnings(ClusterVolumes cluster, Instant now, Plan.Builder plan) {
+/** Describes what a restore loses. */
+record RestoreWarnings(ClusterVolumes cluster, Instant now, ClaimWarnings warnings) {
     void describeLoss(Volume current, Snapshot snapshot) {
         String claim = current.source().claim();
         boolean sameVolume = snapshot.source().volume().equals(current.source().volume());
         Instant since = (sameVolume ? snapshot.time() : divergence(current, snapshot)).truncatedTo(ChronoUnit.SECONDS);
-        plan.warning("The volume %s loses the changes since %s (%s ago)"
-                .formatted(claim, since, Snapshot.describeAge(since, now)));
+        String age = Snapshot.describeAge(since, now);
+        warnings.add("Restoring ", claim, " loses the changes since %s (%s ago)".formatted(since, age));
         if (!sameVolume) {
-            plan.warning(
-                    "The snapshot %s is of another volume of %s, on %s. Everything written to the current volume on %s is dropped"
+            warnings.add(
+                    "The snapshot " + snapshot.name() + " is of another volume of ",
+                    claim,
+                    ", on %s. Everything written to the current volume on %s is dropped"
                             .formatted(
-                                    snapshot.name(),
-                                    claim,
                                     cluster.name(snapshot.source().host()),
                                     cluster.name(current.source().host())));
         }
@@ -60,14 +59,16 @@ record RestoreWarnings(ClusterVolumes cluster, Instant now, Plan.Builder plan) {
                     .map(cluster::name)
                     .sorted()
                     .collect(Collectors.joining(", "));
-            plan.warning("The snapshot of %s was recovered, so its origin is not verified. It is stored on %s"
-                    .formatted(claim, holders));
+            warnings.add(
+                    "The snapshot of ",
+                    claim,
+                    " was recovered, so its origin is not verified. It is stored on " + holders);
         } else {
             Optional<Snapshot> newer = cluster.snapshots().ofClaim(claim).stream()
                     .filter(other -> other.isRecovered() && other.time().isAfter(chosen.time()))
                     .max(Comparator.comparing(Snapshot::time));
-            newer.ifPresent(other -> plan.warning(
-                    "The snapshot %s of %s is newer. To restore it, select it by name".formatted(other.name(), claim)));
+            newer.ifPresent(other -> warnings.add(
+                    "The snapshot " + other.name() + " of ", claim, " is newer. To restore it, select it by name"));
         }
     }
 }

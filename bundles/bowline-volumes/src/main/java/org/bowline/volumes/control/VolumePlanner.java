@@ -41,7 +41,8 @@ final class VolumePlanner {
     private final Map<String, Source> known = new TreeMap<>(); // also the claims that have only the named snapshot
     private final List<Transfer> transfers = new ArrayList<>();
     private final Plan.Builder plan;
-    private final RestoreWarnings warnings;
+    private final ClaimWarnings warnings = new ClaimWarnings();
+    private final RestoreWarnings losses;
 
     /**
      * @param from null if the claim has no volume
@@ -77,7 +78,7 @@ final class VolumePlanner {
             default -> throw new IllegalArgumentException("a job of type " + request.type() + " has no plan");
         };
         plan = Plan.titled(verb + " volumes of " + request.namespace());
-        warnings = new RestoreWarnings(cluster, now, plan);
+        losses = new RestoreWarnings(cluster, now, warnings);
     }
 
     /** @throws RefusedException {@code NOT_FOUND}, or one of the {@link SnapshotRefusals} */
@@ -101,6 +102,7 @@ final class VolumePlanner {
         } else {
             restoreBeside(single(selected));
         }
+        warnings.addTo(plan);
         describePods();
         plan.stays("The current volumes are kept on their hosts until you delete them");
         return new Decision(List.copyOf(transfers), plan.build());
@@ -248,7 +250,7 @@ final class VolumePlanner {
         HostId to = target(demand(volumes), beside(kept));
         for (Source volume : volumes) {
             add(new Transfer(volume, to, 0), "gets a new, empty volume on " + cluster.name(to), "");
-            plan.warning("The volume " + volume.claim() + " loses all of its data");
+            warnings.add("Resetting ", volume.claim(), " loses all of the data");
         }
         describeReturn(selected);
     }
@@ -274,12 +276,12 @@ final class VolumePlanner {
                     "is restored on " + cluster.name(to) + " from the snapshot " + name,
                     CommandOutput.size(snapshot.contents().bytes()));
             if (volume != null) {
-                warnings.describeLoss(volume, snapshot);
+                losses.describeLoss(volume, snapshot);
             }
             if (volume == null || !volume.isBound()) {
                 plan.stays("The next claim named " + source.claim() + " gets the restored data");
             }
-            warnings.describeRecovered(snapshot);
+            losses.describeRecovered(snapshot);
         });
         describeReturn(group.get(0));
     }
@@ -303,7 +305,7 @@ final class VolumePlanner {
                         .formatted(cluster.name(to), snapshot.name(), original.claim()),
                 CommandOutput.size(snapshot.contents().bytes()));
         plan.stays(original.claim() + " and its pods are not changed");
-        warnings.describeRecovered(snapshot);
+        losses.describeRecovered(snapshot);
     }
 
     /** This is a change, so that the host's return invalidates a confirmation. */
@@ -373,7 +375,7 @@ final class VolumePlanner {
     }
 
     private static String describe(List<Source> volumes) {
-        return volumes.stream().map(Source::claim).collect(Collectors.joining(" and "));
+        return ClaimWarnings.join(volumes.stream().map(Source::claim).toList());
     }
 
     /** Controllers replace their pods at any time, so only the other pods belong to the plan's fingerprint. */

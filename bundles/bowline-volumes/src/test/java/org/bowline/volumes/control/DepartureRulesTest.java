@@ -33,9 +33,8 @@ class DepartureRulesTest {
 
         assertThat(rules().toMove(Set.of(A))).containsExactly(cluster.data, unused);
         assertThat(rules().evacuation(A, Optional.empty()).build().warnings())
-                .singleElement()
-                .asString()
-                .contains("logs/data");
+                .isNotEmpty()
+                .allMatch(text -> text.contains("logs/data") && !text.contains("shop/"));
     }
 
     @Test
@@ -43,15 +42,33 @@ class DepartureRulesTest {
         Snapshot copied = cluster.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
         cluster.add(Snapshot.Trigger.SCHEDULED, 5, A);
 
+        assertThat(rules().loss(A).warnings()).singleElement().asString().contains("shop/data");
+        assertThat(rules().loss(A).changes().get(0).note())
+                .contains(copied.time().toString());
+    }
+
+    @Test
+    void eachWarningIsStatedOnceAndNamesAllOfItsVolumes() {
+        cluster.add(Snapshot.Trigger.SCHEDULED, 20, A, B);
+        cluster.add(cluster.addVolume("shop/log", A, Use.BOUND), Snapshot.Trigger.SCHEDULED, 20, A, B);
+        cluster.addVolume("wiki/data", A, Use.BOUND);
+
         assertThat(rules().loss(A).warnings())
+                .satisfiesExactly(
+                        text -> assertThat(text).contains("shop/data, shop/log and wiki/data stay down"),
+                        text -> assertThat(text).endsWith("a snapshot of wiki/data"));
+        assertThat(rules().rescue(A, Optional.empty(), Map.of(), TestCluster.NOW)
+                        .plan()
+                        .warnings())
+                .filteredOn(text -> text.contains("loses the changes"))
                 .singleElement()
                 .asString()
-                .contains("shop/data", copied.time().toString());
+                .contains("shop/data and shop/log");
     }
 
     @Test
     void aDeletionNamesWhatGetsNoLastSnapshotButIsNotRefused() {
-        cluster.addVolume("shop/other", B, Use.BOUND);
+        cluster.add(cluster.addVolume("shop/other", B, Use.BOUND), Snapshot.Trigger.SCHEDULED, 5, A, B);
         Plan healthy = rules().deletion();
         cluster.lost.add(B);
         Plan broken = rules().deletion();
