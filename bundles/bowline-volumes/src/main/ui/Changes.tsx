@@ -29,11 +29,12 @@ function useTarget(except?: string) {
 
 const nameOf = (claim: string) => claim.split('/')[1];
 
+/** A reset and a restore take their title from the plan, which also names the other volumes that lose data. */
 export function ChangeDialog({ action, volume, claim, after, onClose }: Props & { action: string; volume: Volume }) {
   const { node, choice } = useTarget(action === 'Move' ? volume.hostName : undefined);
   return (
     <PlanConfirm
-      title={`${action} ${claim}?`}
+      title={action === 'Move' ? `Move ${claim}?` : undefined}
       danger={action !== 'Move'}
       method="POST"
       path={`${pathOf(claim)}/${action.toLowerCase()}`}
@@ -72,7 +73,6 @@ export function RestoreDialog({ claim, snapshots, initial, after, onClose }: Res
     .forEach((one) => (options[one.name] = `${dateTime(one.time)} · ${one.label}`));
   return (
     <PlanConfirm
-      title={`Restore ${claim}?`}
       danger
       method="POST"
       path={`${pathOf(claim)}/restore`}

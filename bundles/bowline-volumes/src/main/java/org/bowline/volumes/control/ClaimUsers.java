@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.api.plan.Plan;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 
@@ -114,5 +115,24 @@ record ClaimUsers(List<Pod> pods, List<Workload> workloads) {
         return pod.getStatus().getConditions().stream()
                 .filter(one -> type.equals(one.getType()) && status.equals(one.getStatus()))
                 .findFirst();
+    }
+
+    /**
+     * Adds to a plan what happens to the pods of the claims. Controllers replace their pods at any time, so only the
+     * other pods belong to its fingerprint.
+     */
+    void describePods(List<String> claims, Plan.Builder plan) {
+        List<String> replaced = new ArrayList<>();
+        for (Pod pod : Pods.mounting(pods, claims)) {
+            String name = pod.getMetadata().getName();
+            if (pod.getMetadata().getOwnerReferences().isEmpty()) {
+                plan.change("Pod " + name, "is deleted. It has no controller, so you must create it again");
+            } else {
+                replaced.add(name);
+            }
+        }
+        if (!replaced.isEmpty()) {
+            plan.warning("These pods are replaced: " + String.join(", ", replaced));
+        }
     }
 }

@@ -1,6 +1,5 @@
 package org.bowline.volumes.control;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +39,7 @@ final class VolumePlanner {
     private final Map<String, Volume> current = new TreeMap<>(); // by claim
     private final Map<String, Source> known = new TreeMap<>(); // also the claims that have only the named snapshot
     private final List<Transfer> transfers = new ArrayList<>();
-    private final Plan.Builder plan;
+    private final Plan.Builder plan = Plan.titled("Volumes");
     private final ClaimWarnings warnings = new ClaimWarnings();
     private final RestoreWarnings losses;
 
@@ -71,13 +70,6 @@ final class VolumePlanner {
                 .filter(snapshot ->
                         request.type() == Job.Type.RESTORE && snapshot.name().equals(request.snapshot()))
                 .forEach(snapshot -> known.putIfAbsent(snapshot.source().claim(), snapshot.source()));
-        String verb = switch (request.type()) {
-            case MOVE -> "Move";
-            case RESET -> "Reset";
-            case RESTORE -> "Restore";
-            default -> throw new IllegalArgumentException("a job of type " + request.type() + " has no plan");
-        };
-        plan = Plan.titled(verb + " volumes of " + request.namespace());
         losses = new RestoreWarnings(cluster, now, warnings);
     }
 
@@ -103,9 +95,26 @@ final class VolumePlanner {
             restoreBeside(single(selected));
         }
         warnings.addTo(plan);
-        describePods();
+        List<String> replaced = transfers.stream()
+                .filter(transfer -> transfer.from() != null)
+                .map(Transfer::claim)
+                .toList();
+        users.describePods(replaced, plan);
         plan.stays("The current volumes are kept on their hosts until you delete them");
-        return new Decision(List.copyOf(transfers), plan.build());
+        return new Decision(
+                List.copyOf(transfers),
+                Plan.titled(title()).include(plan.build()).build());
+    }
+
+    /** Names every claim, because a request for one can also replace the other volumes of its pods. */
+    private String title() {
+        String verb = switch (request.type()) {
+            case MOVE -> "Move ";
+            case RESET -> "Reset ";
+            case RESTORE -> "Restore ";
+            default -> throw new IllegalArgumentException("a job of type " + request.type() + " has no plan");
+        };
+        return verb + ClaimWarnings.join(transfers.stream().map(Transfer::claim).toList());
     }
 
     private List<Source> select() throws RefusedException {
@@ -252,6 +261,14 @@ final class VolumePlanner {
             add(new Transfer(volume, to, 0), "gets a new, empty volume on " + cluster.name(to), "");
             warnings.add("Resetting ", volume.claim(), " loses all of the data");
         }
+        List<Source> others =
+                volumes.stream().filter(volume -> !volume.equals(selected)).toList();
+        if (!others.isEmpty()) {
+            plan.consent(
+                    "other-volumes",
+                    "This also empties %s, because the pods of %s cannot start with a lost volume"
+                            .formatted(describe(others), selected.claim()));
+        }
         describeReturn(selected);
     }
 
@@ -376,25 +393,5 @@ final class VolumePlanner {
 
     private static String describe(List<Source> volumes) {
         return ClaimWarnings.join(volumes.stream().map(Source::claim).toList());
-    }
-
-    /** Controllers replace their pods at any time, so only the other pods belong to the plan's fingerprint. */
-    private void describePods() {
-        List<String> claims = transfers.stream()
-                .filter(transfer -> transfer.from() != null)
-                .map(Transfer::claim)
-                .toList();
-        List<String> replaced = new ArrayList<>();
-        for (Pod pod : Pods.mounting(users.pods(), claims)) {
-            String name = pod.getMetadata().getName();
-            if (pod.getMetadata().getOwnerReferences().isEmpty()) {
-                plan.change("Pod " + name, "is deleted. It has no controller, so you must create it again");
-            } else {
-                replaced.add(name);
-            }
-        }
-        if (!replaced.isEmpty()) {
-            plan.warning("These pods are replaced: " + String.join(", ", replaced));
-        }
     }
 }

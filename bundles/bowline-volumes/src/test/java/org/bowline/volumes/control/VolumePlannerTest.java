@@ -190,9 +190,13 @@ class VolumePlannerTest {
         Replacement reset = Replacement.of(Job.Type.RESET, "shop/log", "", "");
 
         assertThat(plan(reset, NOW).transfers()).containsExactly(new Transfer(log, A, 0));
+        Approval.ANY.check(plan(reset, NOW).plan());
         assertRefused(SnapshotRefusals.INVALID_CLAIM, () -> plan(Replacement.of(Job.Type.RESET, "shop", "", ""), NOW));
         cluster.lost.add(A);
         assertThat(plan(reset, NOW).transfers()).extracting(Transfer::to).containsExactly(B, B);
+        Plan both = plan(reset, NOW).plan();
+        assertThat(both.title()).isEqualTo("Reset shop/data and shop/log");
+        assertRefused(Approval.CONSENT_REQUIRED, () -> Approval.ANY.check(both));
     }
 
     @Test
