@@ -145,7 +145,7 @@ function Actions({ claim, volume, suggested, after, onRestore }: ActionsProps) {
 }
 
 function Facts({ list, volume, stale, after }: { list: VolumeList; volume: Volume; stale: boolean; after: Started }) {
-  const deletable = !isInUse(volume) && volume.state !== 'unknown';
+  const deletable = !volume.bound && volume.state !== 'unknown';
   return (
     <Card title="Volume" actions={deletable && <DeleteButton key={volume.volume} volume={volume} after={after} />}>
       <dl class="facts">

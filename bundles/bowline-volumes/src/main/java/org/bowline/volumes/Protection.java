@@ -76,6 +76,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                 bytes(),
                 volume.capacity(),
                 verdict.state(),
+                volume.isBound(),
                 verdict.note(),
                 newest.map(snapshot -> SnapshotRow.of(snapshot, holders(snapshot), cluster.copies(), cluster::name)),
                 verdict.problem(),

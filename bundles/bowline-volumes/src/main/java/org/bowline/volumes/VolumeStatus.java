@@ -11,6 +11,7 @@ import org.bowline.api.Reason;
  * @param volume its id, which is also the name of its PersistentVolume
  * @param bytes the approximate size of its files; empty until its host has measured them
  * @param capacity the bytes that its claim requested; 0 if unknown
+ * @param bound whether a claim uses it, so that it cannot be deleted; false while its state is unknown
  * @param note explains a state that is not a problem, or is empty
  * @param newest the newest snapshot that would survive the loss of its host. If the volume is not in use or needs no
  *     copies, any reachable copy counts
@@ -24,13 +25,24 @@ public record VolumeStatus(
         Optional<Long> bytes,
         long capacity,
         State state,
+        boolean bound,
         String note,
         Optional<SnapshotRow> newest,
         Optional<Reason> problem,
         String activity) {
     VolumeStatus stopped(Reason reason) {
         return new VolumeStatus(
-                claim, volume, hostName, bytes, capacity, State.UNAVAILABLE, "", newest, Optional.of(reason), activity);
+                claim,
+                volume,
+                hostName,
+                bytes,
+                capacity,
+                State.UNAVAILABLE,
+                bound,
+                "",
+                newest,
+                Optional.of(reason),
+                activity);
     }
 
     /** How well a volume is protected, or why it is not in use. The states of a claim's current volume are first. */

@@ -16,7 +16,7 @@ class ProtectionSummaryTest {
     private static VolumeStatus volume(VolumeStatus.State state, String note, boolean problem) {
         Optional<Reason> reason = problem ? Optional.of(new Reason("No copy", "Add a node.")) : Optional.empty();
         return new VolumeStatus(
-                "shop/data", "v1", "edge-1", Optional.empty(), 1, state, note, Optional.empty(), reason, "");
+                "shop/data", "v1", "edge-1", Optional.empty(), 1, state, true, note, Optional.empty(), reason, "");
     }
 
     private static AreaSummary besideAProtectedOne(VolumeStatus.State state, String note, boolean problem) {

@@ -59,6 +59,7 @@ class ProtectionTest {
                 setFault(use, fault);
                 assertThat(state("")).as("%s, %s", use, fault).isEqualTo(State.UNAVAILABLE);
                 assertThat(problem().fix()).isNotEmpty();
+                assertThat(status(0, "").bound()).isEqualTo(use == Use.BOUND);
             }
         }
     }
