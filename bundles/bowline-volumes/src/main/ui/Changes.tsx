@@ -23,22 +23,22 @@ function useTarget(except?: string) {
     .filter(({ name, state }) => name !== except && !CANNOT_TAKE_VOLUMES.includes(state))
     .forEach(({ name }) => (options[name] = name));
   const [picked, pick] = useState('');
-  const node = picked in options ? picked : '';
-  return { node, choice: <Choice label="Host" value={node} options={options} onPick={pick} /> };
+  const host = picked in options ? picked : '';
+  return { host, choice: <Choice label="Host" value={host} options={options} onPick={pick} /> };
 }
 
 const nameOf = (claim: string) => claim.split('/')[1];
 
 /** A reset and a restore take their title from the plan, which also names the other volumes that lose data. */
 export function ChangeDialog({ action, volume, claim, after, onClose }: Props & { action: string; volume: Volume }) {
-  const { node, choice } = useTarget(action === 'Move' ? volume.hostName : undefined);
+  const { host, choice } = useTarget(action === 'Move' ? volume.hostName : undefined);
   return (
     <PlanConfirm
       title={action === 'Move' ? `Move ${claim}?` : undefined}
       danger={action !== 'Move'}
       method="POST"
       path={`${pathOf(claim)}/${action.toLowerCase()}`}
-      body={{ claim: nameOf(claim), node }}
+      body={{ claim: nameOf(claim), host }}
       after={after}
       onClose={onClose}
     >
@@ -66,7 +66,7 @@ interface RestoreProps extends Props {
 export function RestoreDialog({ claim, snapshots, initial, after, onClose }: RestoreProps) {
   const [snapshot, pick] = useState(initial);
   const [newClaim, setNewClaim] = useState('');
-  const { node, choice } = useTarget();
+  const { host, choice } = useTarget();
   const options: Record<string, string> = snapshot ? {} : { '': 'Choose automatically' };
   snapshots
     .filter((one) => one.copies.length > 0 || one.name === snapshot)
@@ -76,7 +76,7 @@ export function RestoreDialog({ claim, snapshots, initial, after, onClose }: Res
       danger
       method="POST"
       path={`${pathOf(claim)}/restore`}
-      body={{ claim: nameOf(claim), snapshot: snapshot || undefined, node, as: newClaim.trim() || undefined }}
+      body={{ claim: nameOf(claim), snapshot: snapshot || undefined, host, as: newClaim.trim() || undefined }}
       typed={newClaim !== ''}
       after={after}
       onClose={onClose}

@@ -29,7 +29,7 @@ public final class VolumeRoutes implements Routes {
     private static final String ONE = "/volumes/{namespace}";
 
     private record VolumeRequest(
-            Optional<String> claim, Optional<String> snapshot, Optional<String> node, Optional<String> as) {}
+            Optional<String> claim, Optional<String> snapshot, Optional<String> host, Optional<String> as) {}
 
     /** @param confirm the volume's claim, as {@code namespace/name} */
     private record VolumeConfirmation(String confirm) {}
@@ -83,7 +83,7 @@ public final class VolumeRoutes implements Routes {
                         .returns(Plan.class),
                 change("/reset", Job.Type.RESET, "Gives claims new, empty volumes. The current volumes are kept."),
                 change("/restore", Job.Type.RESTORE, "Restores volumes from a snapshot. The current volumes are kept."),
-                change("/move", Job.Type.MOVE, "Moves volumes to another node without losing data."));
+                change("/move", Job.Type.MOVE, "Moves volumes to another host without losing data."));
     }
 
     private Route change(String path, Job.Type type, String summary) {
@@ -106,7 +106,7 @@ public final class VolumeRoutes implements Routes {
                         type,
                         target,
                         request.snapshot().orElse(""),
-                        request.node().orElse(""))
+                        request.host().orElse(""))
                 .as(request.as().orElse(""));
         if (exchange.dryRun()) {
             exchange.respond(replacements.prepare(replacement).plan());

@@ -88,7 +88,7 @@ class SnapshotsLongIT extends ApplicationScenario {
         assertThat(onVolume("cat hooks; rm kept").lines()).containsExactly("pre", "post");
         Agent target = otherThan(site.volumeHost(FILES));
 
-        assertThat(shell(0, "volume:restore files/first -y --snapshot " + name + " --node " + target.name()))
+        assertThat(shell(0, "volume:restore files/first -y --snapshot " + name + " --to-host " + target.name()))
                 .contains("files/second");
         awaitWriting();
         assertThat(site.volumeHost(FILES)).isSameAs(target);
@@ -127,7 +127,7 @@ class SnapshotsLongIT extends ApplicationScenario {
     void killsDuringACopyAndARestoreLoseNothing() throws Exception {
         String sum = onVolume("head -c 400M /dev/urandom >big; cksum big");
         Agent target = otherThan(site.volumeHost(FILES));
-        String id = begin("/volumes/files/move", Map.of("node", target.name()));
+        String id = begin("/volumes/files/move", Map.of("host", target.name()));
         awaitOn(target, "[ \\$(du -sm %s/data/snapshots | cut -f1) -gt 100 ]".formatted(target.base()));
         site.killAgent(target);
         site.startAgent(target);
@@ -149,7 +149,7 @@ class SnapshotsLongIT extends ApplicationScenario {
         Agent target = otherThan(site.volumeHost(FILES));
         String staging = "/var/lib/bowline-volumes/staging";
         site.on(target, "mkdir -p %1$s; mount -t tmpfs -o size=50m small %1$s".formatted(staging));
-        assertThat(shell(REFUSED, "volume:move files -y --node " + target.name()))
+        assertThat(shell(REFUSED, "volume:move files -y --to-host " + target.name()))
                 .contains("more disk space");
         site.on(target, "umount " + staging);
         awaitWriting();
@@ -240,7 +240,7 @@ class SnapshotsLongIT extends ApplicationScenario {
         database.sql("SELECT pg_reload_conf()");
         for (Agent host : List.of(edge(3), edge(2))) { // with and without reflinks
             if (site.volumeHost(CLAIM) != host) {
-                shell(0, "volume:move guestbook -y --node " + host.name());
+                shell(0, "volume:move guestbook -y --to-host " + host.name());
             }
             database.awaitReady();
             takeUnderLoad(Integer.getInteger("snapshots", 30) / 2, committed);

@@ -33,7 +33,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
 
         assertThat(shell(0, "snapshot:files beside " + name)).contains("rows");
         assertThat(shell(0, "snapshot:extract beside " + name + " /rows")).isEqualTo("one\n");
-        shell(0, "volume:restore beside/data -y --as copy --node edge-2 --snapshot " + name);
+        shell(0, "volume:restore beside/data -y --as copy --to-host edge-2 --snapshot " + name);
 
         assertThat(get("pvc copy -n beside").at("/status/phase").asText()).isEqualTo("Bound");
         assertThat(site.on(edge(2), "cat " + site.volumePath("beside/copy") + "/rows")
@@ -194,7 +194,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         inPod(fill + "; while :; do " + fill + "; done </dev/null >/dev/null 2>&1 &");
         cleanups.push(() -> kubectl("delete statefulset rows -n busy"));
 
-        shell(0, "volume:move busy -y --node edge-2");
+        shell(0, "volume:move busy -y --to-host edge-2");
 
         assertThat(rows()).containsExactly("one");
         assertThat(inPod("stat -c %s /data/big").strip()).isEqualTo(Integer.toString(300 << 20));
@@ -264,7 +264,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         shell(0, "volume:restore restored -y --snapshot " + snapshot(namespace));
         write("two");
         namespace = "moved";
-        shell(0, "volume:move moved -y --node edge-2");
+        shell(0, "volume:move moved -y --to-host edge-2");
         write("two");
         deleteScratchPod();
         runScratchJob();
@@ -290,25 +290,25 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
     @Order(13)
     void aLostHostIsReplacedOnceAndItsLaterOfferNamesTheLoss() throws Exception {
         begin("lost", edge(3));
-        Map<String, String> request = Map.of("snapshot", snapshot(namespace), "node", "edge-2");
+        Map<String, String> request = Map.of("snapshot", snapshot(namespace), "host", "edge-2");
         write("late");
         String old = volume();
         Instant replaced;
         site.powerOff(edge(3));
         try {
-            eventually(() -> shell(0, "volume:restore lost --node edge-2 --dry-run"));
+            eventually(() -> shell(0, "volume:restore lost --to-host edge-2 --dry-run"));
             String path = "/volumes/lost/restore";
             String shown = rest().post(path + "?dryRun=true", request)
                     .required("fingerprint")
                     .asText();
-            shell(0, "volume:restore lost --node edge-2 -y");
+            shell(0, "volume:restore lost --to-host edge-2 -y");
             replaced = Instant.now();
             write("two");
 
             Rest.Response stale = rest().send("POST", path + "?plan=" + shown, Rest.json(request));
             assertThat(stale.refusal()).as("%s", stale.body()).isEqualTo("plan-changed");
             assertThat(shell(REFUSED, "volume:restore lost -y")).contains("--snapshot");
-            assertThat(shell(REFUSED, "volume:restore lost/data -y --node edge-1"))
+            assertThat(shell(REFUSED, "volume:restore lost/data -y --to-host edge-1"))
                     .contains("--snapshot");
             assertThat(rows()).containsExactly("one", "two");
         } finally {

@@ -210,16 +210,17 @@ public final class VolumeCommands {
 
     /** A command that gives claims new volumes. */
     public abstract static class ReplaceCommand extends OperationCommand {
-        @Option(name = "--node", description = "The node for the new volumes. By default, one is chosen for you.")
+        // Not --host, which selects the agent that runs the command.
+        @Option(name = "--to-host", description = "The host for the new volumes. By default, one is chosen for you.")
         @Completion(WordCompleter.HostName.class)
-        String node = "";
+        String host = "";
 
         @Argument(name = "volumes", multiValued = true, description = "NAMESPACE or NAMESPACE/CLAIM, from volume:list.")
         @Completion(Namespace.class)
         List<String> words = List.of();
 
         final int replace(CommandOutput out, Job.Type type, String snapshot, String newClaim) throws Exception {
-            Replacement request = Replacement.of(type, required(words, "namespace"), snapshot, node)
+            Replacement request = Replacement.of(type, required(words, "namespace"), snapshot, host)
                     .as(newClaim);
             Plan plan = service(Replacements.class).prepare(request).plan();
             return confirmAndRun(out, plan, "Continue?", approval -> {
@@ -255,8 +256,8 @@ public final class VolumeCommands {
     /** {@code volume:move} */
     @Service
     @RequiresRole(Role.DEPLOYER)
-    @Command(scope = "volume", name = "move", description = "Moves volumes to another node without losing data.")
-    @Examples("volume:move shop --node edge-2")
+    @Command(scope = "volume", name = "move", description = "Moves volumes to another host without losing data.")
+    @Examples("volume:move shop --to-host edge-2")
     public static final class Move extends ReplaceCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
