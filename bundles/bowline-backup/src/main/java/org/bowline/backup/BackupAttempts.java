@@ -60,17 +60,15 @@ public final class BackupAttempts implements Operations {
         private final String id = UUID.randomUUID().toString();
         private final Instant started = Instant.now();
         private final BackupScope scope;
-        private final boolean scheduled;
         private final AtomicLong bytes = new AtomicLong();
         private volatile Instant changed = started; // when the current step began, or the backup ended
         private volatile long estimate; // bytes
         private volatile List<String> gaps = List.of();
         private volatile @Nullable String failure; // null while running, and empty after success
 
-        Tracked(OutputStream out, BackupScope scope, boolean scheduled) {
+        Tracked(OutputStream out, BackupScope scope) {
             super(out);
             this.scope = scope;
-            this.scheduled = scheduled;
         }
 
         @Override
@@ -96,6 +94,7 @@ public final class BackupAttempts implements Operations {
         BackupAttempt view() {
             String outcome = failure;
             long written = bytes.get();
+            boolean scheduled = scope == BackupScope.SCHEDULED_SITE;
             if (outcome == null) {
                 State state = written == 0 ? State.PREPARING : State.WRITING;
                 Optional<Long> total = Optional.of(estimate).filter(size -> size > written);
@@ -107,8 +106,8 @@ public final class BackupAttempts implements Operations {
     }
 
     /** Runs a writer on the calling thread, and returns its result. Does not close the stream. */
-    List<String> track(BackupScope scope, boolean scheduled, OutputStream out, Writer writer) throws IOException {
-        Tracked attempt = new Tracked(out, scope, scheduled);
+    List<String> track(BackupScope scope, OutputStream out, Writer writer) throws IOException {
+        Tracked attempt = new Tracked(out, scope);
         attempts.add(0, attempt);
         listeners.notifyListeners();
         String failure = "An internal error occurred. See the agent's log";

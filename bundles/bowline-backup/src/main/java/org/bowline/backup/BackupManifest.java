@@ -3,6 +3,7 @@ package org.bowline.backup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
@@ -55,12 +56,14 @@ record BackupManifest(
      * @param parts those of the manifest's parts that only a site restore unpacks
      * @param hosts the other hosts, leaders first
      * @param virtualIp the cluster's virtual IP, or an empty string
+     * @param manual whether a user requested the backup
      * @param gaps what is missing or outdated; null if the backup is complete
      */
     record Site(
             List<String> parts,
             List<Peer> hosts,
             String virtualIp,
+            boolean manual,
             @Nullable List<String> gaps) {
         Site {
             parts = parts.stream().filter(BackupManifest::isDirectory).toList();
@@ -98,6 +101,13 @@ record BackupManifest(
         }
         String more = "%d more are missing or outdated.".formatted(gaps.size() - MAX_GAPS);
         return Stream.concat(gaps.stream().limit(MAX_GAPS), Stream.of(more)).toList();
+    }
+
+    /** Returns the record of this backup, which the group's state in it cannot have yet. */
+    Optional<ManualBackup> asManual() {
+        return site != null && site.manual() && gaps().isEmpty()
+                ? Optional.of(new ManualBackup(time))
+                : Optional.empty();
     }
 
     /** Returns one sentence for each thing that is missing or outdated. */

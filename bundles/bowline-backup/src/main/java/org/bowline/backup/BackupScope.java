@@ -11,14 +11,20 @@ public enum BackupScope {
     /** Also the cluster's state and keys, and the volumes. */
     SITE,
     /** Like {@link #SITE}, but an unavailable volume does not fail the backup. */
-    AVAILABLE_SITE;
+    AVAILABLE_SITE,
+    /** Like {@link #AVAILABLE_SITE}, for a backup that no user has requested. */
+    SCHEDULED_SITE;
 
     public static BackupScope site(boolean allowIncomplete) {
         return allowIncomplete ? AVAILABLE_SITE : SITE;
     }
 
     boolean isSite() {
-        return this == SITE || this == AVAILABLE_SITE;
+        return this == SITE || allowsGaps();
+    }
+
+    boolean allowsGaps() {
+        return this == AVAILABLE_SITE || this == SCHEDULED_SITE;
     }
 
     boolean includes(BackupPart.Kind kind) {

@@ -223,6 +223,7 @@ public final class Backups {
                         .toList(),
                 cluster.map(one -> one.parameters().get(RestoreSteps.VIRTUAL_IP))
                         .orElse(""),
+                scope != BackupScope.SCHEDULED_SITE,
                 BackupManifest.abridge(gaps));
         return new BackupManifest(
                 BackupManifest.FORMAT,
@@ -340,7 +341,8 @@ public final class Backups {
             BackupManifest.Site site = manifest.site();
             if (options.site() && site != null) {
                 String virtualIp = options.virtualIp().isEmpty() ? site.virtualIp() : options.virtualIp();
-                RestoreState state = RestoreState.initial(site.virtualIp(), virtualIp, site.parts());
+                ManualBackup manual = manifest.asManual().orElse(null);
+                RestoreState state = RestoreState.initial(site.virtualIp(), virtualIp, site.parts(), manual);
                 SiteRestoreLog.stage(files.resolve("data"), manifest.host(), state, options.keepKeys(), actor);
             }
             stage(files, included);

@@ -28,8 +28,7 @@ final class Outages {
             try {
                 retry(part, part::prepareBackup, () -> true);
             } catch (IOException e) {
-                if (scope != BackupScope.AVAILABLE_SITE
-                        || Thread.currentThread().isInterrupted()) {
+                if (!scope.allowsGaps() || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
                 LOG.warn("Cannot back up all of {}; will try what is available: {}", part.directory(), e.getMessage());

@@ -7,15 +7,22 @@ import java.util.stream.Collectors;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a site restore has to do after the agent has restarted, and how far it has come.
  *
  * @param directories those of the {@code SITE} parts, below the data directory
+ * @param manual the restored backup, or null unless it is a complete manual one
  * @param lost the link number of each other host in the backup; empty in the first phase
  */
 record RestoreState(
-        Phase phase, String oldVirtualIp, String virtualIp, List<String> directories, Map<HostId, Long> lost) {
+        Phase phase,
+        String oldVirtualIp,
+        String virtualIp,
+        List<String> directories,
+        @Nullable ManualBackup manual,
+        Map<HostId, Long> lost) {
     /** The phases in order. The last one replaces the remaining ones if another host has survived. */
     enum Phase {
         READING("Reading the site's state", Duration.ofMinutes(2)),
@@ -39,19 +46,20 @@ record RestoreState(
         lost = Map.copyOf(lost);
     }
 
-    static RestoreState initial(String oldVirtualIp, String virtualIp, List<String> directories) {
-        return new RestoreState(Phase.READING, oldVirtualIp, virtualIp, directories, Map.of());
+    static RestoreState initial(
+            String oldVirtualIp, String virtualIp, List<String> directories, @Nullable ManualBackup manual) {
+        return new RestoreState(Phase.READING, oldVirtualIp, virtualIp, directories, manual, Map.of());
     }
 
     RestoreState in(Phase next) {
-        return new RestoreState(next, oldVirtualIp, virtualIp, directories, lost);
+        return new RestoreState(next, oldVirtualIp, virtualIp, directories, manual, lost);
     }
 
     RestoreState withLostHosts(GroupView view) {
         Map<HostId, Long> others = view.members().stream()
                 .filter(member -> !member.id().equals(view.self()))
                 .collect(Collectors.toMap(Member::id, Member::link));
-        return new RestoreState(phase, oldVirtualIp, virtualIp, directories, others);
+        return new RestoreState(phase, oldVirtualIp, virtualIp, directories, manual, others);
     }
 
     /** Returns the lost hosts that are still members. A host that has linked again has a new link number. */

@@ -103,6 +103,10 @@ record RestoreSteps(Path data, Group group, Presence presence, Pairing pairing, 
                 .findFirst();
         if (node.isEmpty()) {
             BackupSeries.currentOrNew(group, run.id()); // the hosts that link later have no record of this restore
+            ManualBackup manual = state.manual();
+            if (manual != null) {
+                manual.record(group);
+            }
             return Outcome.next(state.in(Phase.CHANGING_ADDRESS));
         }
         HostId host = node.get().host();

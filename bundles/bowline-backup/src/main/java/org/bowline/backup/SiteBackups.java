@@ -84,16 +84,12 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         }
     }
 
-    /** The last complete site backup that was written on request. */
-    private record Manual(Instant time) {}
-
     private final Backups backups;
     private final Settings settings;
     private final Group group;
     private final Host host;
     private final SiteRestoreLog restores;
     private final Slice<Last> slice;
-    private final Slice<Manual> manual;
     private final BackupAttempts attempts;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-backup", this::round);
     private final Subscription watch;
@@ -121,7 +117,6 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         this.restores = restores;
         this.attempts = attempts;
         slice = group.slice("site-backup", Last.class);
-        manual = group.slice("site-backup-manual", Manual.class);
         watch = settings.watch(loop::wake);
         retry.recordFailure(); // lets the other modules and the cluster start first
         loop.start();
@@ -166,7 +161,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     /** See {@link Backups#write}. */
     public List<String> write(BackupScope scope, OutputStream out, Actor actor) throws IOException {
         Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        List<String> gaps = attempts.track(scope, false, out, counted -> {
+        List<String> gaps = attempts.track(scope, out, counted -> {
             if (scope.isSite()) {
                 requireWholeSite();
             }
@@ -182,7 +177,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private void recordManual(Instant start) {
         try {
             RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-            group.commit(Commit.of(Actor.SYSTEM, manual.put(KEY, new Manual(start))));
+            new ManualBackup(start).record(group);
         } catch (IOException e) {
             LOG.warn("The site backup was written, but the Overview will not show it: {}", e.getMessage());
         }
@@ -247,7 +242,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 last.file(),
                 Optional.ofNullable(last.verified()),
                 problem,
-                manual.get(KEY).map(Entry::value).map(Manual::time),
+                ManualBackup.lastTime(group),
                 attempts.list());
     }
 
@@ -346,11 +341,11 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         BackupKey temporary = Age.generate();
         List<String> keys = Stream.concat(values.keys().stream(), Stream.of(temporary.publicKey()))
                 .toList();
-        BackupScope scope = BackupScope.AVAILABLE_SITE;
+        BackupScope scope = BackupScope.SCHEDULED_SITE;
         BackupAttempts.Writer writer = out -> backups.write(scope, keys, untilClosed(out), Actor.SYSTEM);
         return backups.parts.runSiteBackup(() -> directory.add(
                 values.keep(),
-                out -> attempts.track(scope, true, out, writer),
+                out -> attempts.track(scope, out, writer),
                 in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), ""))));
     }
 

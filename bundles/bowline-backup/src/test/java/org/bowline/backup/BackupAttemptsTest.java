@@ -23,7 +23,7 @@ class BackupAttemptsTest {
 
     @Test
     void followsABackupThroughItsSteps() throws IOException {
-        attempts.track(BackupScope.SITE, false, file, out -> {
+        attempts.track(BackupScope.SITE, file, out -> {
             assertNewest(State.PREPARING, 0);
             out.write(new byte[10]);
             out.write(1);
@@ -38,7 +38,7 @@ class BackupAttemptsTest {
 
     @Test
     void theTotalIsKnownFromTheFirstByteUntilItIsExceeded() throws IOException {
-        attempts.track(BackupScope.SITE, false, file, out -> {
+        attempts.track(BackupScope.SITE, file, out -> {
             estimate = 100; // the volumes have been prepared
             assertThat(attempts.list().get(0).totalBytes()).isEmpty();
             out.write(new byte[10]);
@@ -51,8 +51,8 @@ class BackupAttemptsTest {
 
     @Test
     void aSiteBackupIsAnOperationWithItsProgress() throws IOException {
-        attempts.track(BackupScope.HOST, false, file, out -> List.of());
-        attempts.track(BackupScope.SITE, true, file, out -> {
+        attempts.track(BackupScope.HOST, file, out -> List.of());
+        attempts.track(BackupScope.SCHEDULED_SITE, file, out -> {
             estimate = 200;
             out.write(new byte[50]);
             assertThat(attempts.operations()).singleElement().satisfies(operation -> {
@@ -68,7 +68,7 @@ class BackupAttemptsTest {
     @Test
     void aFailureWithoutAMessageIsStillAFailure() {
         assertThatIOException()
-                .isThrownBy(() -> attempts.track(BackupScope.SITE, false, file, out -> {
+                .isThrownBy(() -> attempts.track(BackupScope.SITE, file, out -> {
                     throw new IOException("");
                 }));
 
@@ -77,9 +77,9 @@ class BackupAttemptsTest {
 
     @Test
     void aLongBackupIsNotDisplacedByLaterOnes() throws IOException {
-        attempts.track(BackupScope.SITE, true, file, out -> {
+        attempts.track(BackupScope.SCHEDULED_SITE, file, out -> {
             for (int i = 0; i < 20; i++) {
-                attempts.track(BackupScope.HOST, false, file, other -> List.of());
+                attempts.track(BackupScope.HOST, file, other -> List.of());
             }
             assertThat(attempts.list()).hasSize(6).anyMatch(BackupAttempt::scheduled);
             return List.of();

@@ -102,6 +102,17 @@ class SiteBackupTest {
         assertThat(new SiteRestoreLog(restarted, old.identity).operations())
                 .extracting(Operation::status)
                 .containsExactly(Operation.Status.IN_PROGRESS);
+        assertThat(new SiteRestoreLog(restarted, old.identity).all())
+                .allMatch(run -> run.state().manual() != null);
+    }
+
+    @Test
+    void aScheduledBackupIsNotTakenForAManualOne() throws IOException {
+        InputStream scheduled = new ByteArrayInputStream(write(BackupScope.SCHEDULED_SITE, key.publicKey()));
+
+        try (BackupReader reader = new BackupReader(scheduled, key.privateKey())) {
+            assertThat(reader.manifest().asManual()).isEmpty();
+        }
     }
 
     @Test

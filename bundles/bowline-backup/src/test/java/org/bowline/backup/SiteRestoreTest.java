@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SiteRestoreTest {
     private static final String OLD_IP = "192.0.2.1";
     private static final String NEW_IP = "198.51.100.1";
+    private static final ManualBackup BACKUP = new ManualBackup(Instant.parse("2027-01-03T12:00:00Z"));
 
     private final MemoryPresence.Board board = new MemoryPresence.Board();
     private final List<ClusterChange> changes = new ArrayList<>();
@@ -120,7 +121,7 @@ class SiteRestoreTest {
 
     @Test
     void theKeysCanBeKept() throws IOException {
-        RestoreState state = RestoreState.initial(OLD_IP, OLD_IP, List.of());
+        RestoreState state = RestoreState.initial(OLD_IP, OLD_IP, List.of(), null);
 
         SiteRestoreLog.stage(restored.host.data(), restored.identity.id(), state, true, Actor.SYSTEM);
 
@@ -159,6 +160,15 @@ class SiteRestoreTest {
             Files.delete(volumes.resolve("rows"));
             await().until(() -> log.problems().isEmpty());
         }
+    }
+
+    @Test
+    void theRestoredSiteListsTheManualBackupThatItCameFrom() throws IOException {
+        stage();
+
+        runUntil(steps, run -> run.state().phase() == Phase.IMPORTING);
+
+        assertThat(ManualBackup.lastTime(group)).contains(BACKUP.time());
     }
 
     @Test
@@ -249,7 +259,7 @@ class SiteRestoreTest {
     }
 
     private void stage() throws IOException {
-        RestoreState state = RestoreState.initial(OLD_IP, NEW_IP, List.of("volumes"));
+        RestoreState state = RestoreState.initial(OLD_IP, NEW_IP, List.of("volumes"), BACKUP);
         SiteRestoreLog.stage(restored.host.data(), restored.identity.id(), state, false, Actor.SYSTEM);
     }
 
