@@ -84,11 +84,11 @@ public final class BackupAttempts implements Operations {
         }
 
         private void count(int length) {
-            if (bytes.get() == 0) {
+            if (bytes.getAndAdd(length) == 0) {
                 estimate = sizes.applyAsLong(scope);
                 changed = Instant.now();
+                listeners.notifyListeners();
             }
-            bytes.addAndGet(length);
         }
 
         BackupAttempt view() {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import org.bowline.api.Subscription;
 import org.bowline.api.operation.Operation;
 import org.bowline.backup.BackupAttempt.State;
 import org.junit.jupiter.api.Test;
@@ -86,5 +88,21 @@ class BackupAttemptsTest {
         });
 
         assertThat(attempts.list()).hasSize(5).anyMatch(BackupAttempt::scheduled);
+    }
+
+    @Test
+    void aWatcherLearnsOfEachStep() throws IOException {
+        List<State> seen = new ArrayList<>();
+        Subscription watch =
+                attempts.watch(() -> seen.add(attempts.list().get(0).state()));
+
+        attempts.track(BackupScope.SITE, file, out -> {
+            out.write(1);
+            out.write(2);
+            return List.of();
+        });
+        watch.close();
+
+        assertThat(seen).containsExactly(State.PREPARING, State.WRITING, State.WRITTEN);
     }
 }
