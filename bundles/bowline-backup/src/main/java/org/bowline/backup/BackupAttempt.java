@@ -35,7 +35,7 @@ public record BackupAttempt(
         PREPARING,
         @JsonProperty("writing")
         WRITING,
-        /** Everything has been written. A scheduled backup may still fail its verification. */
+        /** Everything has been written. A scheduled backup has also been verified. */
         @JsonProperty("written")
         WRITTEN,
         @JsonProperty("failed")

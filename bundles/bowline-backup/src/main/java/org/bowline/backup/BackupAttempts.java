@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -42,6 +44,11 @@ public final class BackupAttempts implements Operations {
         List<String> write(OutputStream out) throws IOException;
     }
 
+    /** Writes a backup to a stream that it has passed through the given counter, and may then verify it. */
+    interface Work<T> {
+        T run(UnaryOperator<OutputStream> counter) throws IOException;
+    }
+
     private final List<Tracked> attempts = new CopyOnWriteArrayList<>();
     private final ChangeListeners listeners = new ChangeListeners();
     private final ToLongFunction<BackupScope> sizes;
@@ -56,7 +63,7 @@ public final class BackupAttempts implements Operations {
         this.sizes = sizes;
     }
 
-    private final class Tracked extends FilterOutputStream {
+    private final class Tracked {
         private final String id = UUID.randomUUID().toString();
         private final Instant started = Instant.now();
         private final BackupScope scope;
@@ -66,21 +73,24 @@ public final class BackupAttempts implements Operations {
         private volatile List<String> gaps = List.of();
         private volatile @Nullable String failure; // null while running, and empty after success
 
-        Tracked(OutputStream out, BackupScope scope) {
-            super(out);
+        Tracked(BackupScope scope) {
             this.scope = scope;
         }
 
-        @Override
-        public void write(int value) throws IOException {
-            out.write(value);
-            count(1);
-        }
+        OutputStream counting(OutputStream target) {
+            return new FilterOutputStream(target) {
+                @Override
+                public void write(int value) throws IOException {
+                    out.write(value);
+                    count(1);
+                }
 
-        @Override
-        public void write(byte[] buffer, int offset, int length) throws IOException {
-            out.write(buffer, offset, length);
-            count(length);
+                @Override
+                public void write(byte[] buffer, int offset, int length) throws IOException {
+                    out.write(buffer, offset, length);
+                    count(length);
+                }
+            };
         }
 
         private void count(int length) {
@@ -107,15 +117,20 @@ public final class BackupAttempts implements Operations {
 
     /** Runs a writer on the calling thread, and returns its result. Does not close the stream. */
     List<String> track(BackupScope scope, OutputStream out, Writer writer) throws IOException {
-        Tracked attempt = new Tracked(out, scope);
+        return track(scope, counter -> writer.write(counter.apply(out)), gaps -> gaps);
+    }
+
+    /** @param gapsOf returns what is missing or outdated in the result */
+    <T> T track(BackupScope scope, Work<T> work, Function<T, List<String>> gapsOf) throws IOException {
+        Tracked attempt = new Tracked(scope);
         attempts.add(0, attempt);
         listeners.notifyListeners();
         String failure = "An internal error occurred. See the agent's log";
         try {
-            List<String> gaps = writer.write(attempt);
-            attempt.gaps = List.copyOf(gaps);
+            T result = work.run(attempt::counting);
+            attempt.gaps = List.copyOf(gapsOf.apply(result));
             failure = "";
-            return gaps;
+            return result;
         } catch (IOException e) {
             failure = describe(e);
             throw e;

@@ -342,11 +342,11 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         List<String> keys = Stream.concat(values.keys().stream(), Stream.of(temporary.publicKey()))
                 .toList();
         BackupScope scope = BackupScope.SCHEDULED_SITE;
-        BackupAttempts.Writer writer = out -> backups.write(scope, keys, untilClosed(out), Actor.SYSTEM);
-        return backups.parts.runSiteBackup(() -> directory.add(
+        BackupAttempts.Work<BackupDirectory.Added> work = counter -> directory.add(
                 values.keep(),
-                out -> attempts.track(scope, out, writer),
-                in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), ""))));
+                out -> backups.write(scope, keys, untilClosed(counter.apply(out)), Actor.SYSTEM),
+                in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), "")));
+        return backups.parts.runSiteBackup(() -> attempts.track(scope, work, BackupDirectory.Added::gaps));
     }
 
     private OutputStream untilClosed(OutputStream out) {

@@ -309,6 +309,7 @@ class BackupScheduleTest {
         part.damaged = true;
         assertThatThrownBy(() -> site.writeVerified(directory, values)).hasMessageContaining("damaged");
         assertThat(part.notifications).isZero();
+        assertThat(site.status().attempts().get(0).state()).isEqualTo(BackupAttempt.State.FAILED);
 
         part.damaged = false;
         site.writeVerified(directory, values);
