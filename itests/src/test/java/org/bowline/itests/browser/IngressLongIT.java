@@ -184,8 +184,8 @@ class IngressLongIT {
             assertThat(ExternalProgram.capture(List.of("sh", "-c", lookup.formatted(other))))
                     .contains("REFUSED");
         }
-        eventually(
-                () -> assertThat(any.rest().get("/cluster/status").path("problems")).isEmpty());
+        eventually(() ->
+                assertThat(any.rest().get("/cluster/status").path("problems")).isEmpty());
     }
 
     /** Returns a self-signed certificate, and writes its key beside it. */
@@ -260,8 +260,8 @@ class IngressLongIT {
             assertThat(withSiteCa(SECOND, "/")).contains("Second");
             site.powerOn(host);
             site.awaitSettled();
-            eventually(
-                    () -> assertThat(rest().get("/cluster/status").path("problems")).isEmpty());
+            eventually(() ->
+                    assertThat(rest().get("/cluster/status").path("problems")).isEmpty());
         }
     }
 

@@ -189,7 +189,6 @@ class ChartCasesLongIT extends ApplicationScenario {
         rest().delete("/tokens/" + token.path("id").asText());
 
         awaitFailure(read(admin, edge(1), "secrets"), "access-was-revoked");
-        assertThat(rest().get("/cluster/kubeconfigs").findValuesAsText("name"))
-                .containsExactly("laptop");
+        assertThat(rest().get("/cluster/kubeconfigs").findValuesAsText("name")).containsExactly("laptop");
     }
 }

@@ -128,8 +128,8 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         eventually(() -> assertThat(site.virtualIpHolders())
                 .as("holders of the old address")
                 .isEmpty());
-        eventually(
-                () -> assertThat(rest().get("/cluster/status").path("api").asText()).contains(virtualIp));
+        eventually(() ->
+                assertThat(rest().get("/cluster/status").path("api").asText()).contains(virtualIp));
         awaitWorking();
         site.fetchKubeconfig();
         eventually(() -> assertThat(get("service hello")
@@ -230,8 +230,8 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
             Path log = server.base().resolve("data/kubernetes/node/etcd/member/wal");
             site.on(server, "rm -r %s && pkill -KILL -x etcd".formatted(log));
         }
-        eventually(() ->
-                assertThat(rest().get("/cluster/status").findValuesAsText("etcd")).contains("damaged"));
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("etcd"))
+                .contains("damaged"));
 
         recoverQuorum();
 
@@ -330,8 +330,10 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
                     .extracting(node -> node.path("etcd").asText())
                     .containsAnyOf("leader", "follower"));
             // The takeover is announced with a backoff, so it can arrive after etcd has started.
-            eventually(() -> assertThat(
-                            server.rest().get("/cluster/status").path("problems").toString())
+            eventually(() -> assertThat(server.rest()
+                            .get("/cluster/status")
+                            .path("problems")
+                            .toString())
                     .contains("link:follow"));
             assertThat(site.on(server, "ps -e -o comm=")).contains("etcd").doesNotContain("kube-apiserver", "kubelet");
         }

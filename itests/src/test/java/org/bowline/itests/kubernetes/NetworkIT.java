@@ -196,8 +196,9 @@ class NetworkIT extends NetworkScenario {
         awaitHealthy(2);
 
         publish("plant", "web", 8080, Map.of("loadBalancerIP", PLANT_POOL, "externalTrafficPolicy", "Local"));
-        eventually(() -> assertThat(rest().get("/cluster/status").path("problems").toString())
-                .contains("second network"));
+        eventually(
+                () -> assertThat(rest().get("/cluster/status").path("problems").toString())
+                        .contains("second network"));
         kubectl("delete service plant second");
     }
 
@@ -356,8 +357,9 @@ class NetworkIT extends NetworkScenario {
     @Order(13)
     void withoutTheModuleTheStatusSaysThatPoliciesAreNotEnforced() throws IOException {
         shell(edge(1), "bundle:stop org.bowline.network.policy");
-        eventually(() -> assertThat(rest().get("/cluster/status").path("problems").toString())
-                .contains("not enforced"));
+        eventually(
+                () -> assertThat(rest().get("/cluster/status").path("problems").toString())
+                        .contains("not enforced"));
         assertThat(site.on(edge(1), "nft list tables"))
                 .as("the last rules stay")
                 .contains("bowline-policy");

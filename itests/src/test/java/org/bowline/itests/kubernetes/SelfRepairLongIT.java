@@ -114,8 +114,9 @@ class SelfRepairLongIT extends KubernetesScenario {
         Lab.Host intruder = site.lab().add("intruder");
         intruder.run("ip address add " + site.virtualIp() + "/24 dev eth0");
         String mac = intruder.run("cat /sys/class/net/eth0/address").strip();
-        eventually(() -> assertThat(rest().get("/cluster/status").path("problems").toString())
-                .contains(mac));
+        eventually(
+                () -> assertThat(rest().get("/cluster/status").path("problems").toString())
+                        .contains(mac));
         intruder.powerOff();
     }
 
@@ -203,7 +204,8 @@ class SelfRepairLongIT extends KubernetesScenario {
         // This kubelet is healthy, but the first node that has an application's pod rejects it.
         configure("kubelet-flags", "--max-pods=1");
         awaitProblem("were reverted on");
-        assertThat(rest().get("/cluster/status").at("/problems/0/detail").asText()).contains(" pod ");
+        assertThat(rest().get("/cluster/status").at("/problems/0/detail").asText())
+                .contains(" pod ");
         configure("kubelet-flags", "");
         awaitHealthy(NODES);
     }

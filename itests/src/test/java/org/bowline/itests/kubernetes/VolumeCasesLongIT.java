@@ -270,8 +270,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         runScratchJob();
 
         Map<String, String> request = Map.of("backup", etcd, "confirm", "edge");
-        awaitOperation(
-                rest().post("/cluster/recover", request).required("id").asText(), "completed");
+        awaitOperation(rest().post("/cluster/recover", request).required("id").asText(), "completed");
 
         for (String name : List.of("moved", "restored")) {
             namespace = name;

@@ -1,6 +1,5 @@
 package org.bowline.monitoring.status;
 
-import org.bowline.api.update.HostRollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -19,6 +18,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.bowline.spi.monitoring.SiteStatus.Incident;
