@@ -168,10 +168,15 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         }
         Snapshot newest = newestWithCopies(1).orElseThrow();
         List<HostId> keyHolders = cluster.copies().reachableKeyHolders(newest);
-        if (keyHolders.size() > 1 || cluster.copies().hasBackedUpKey(newest)) {
+        if (keyHolders.size() > 1) {
             return ofCopies;
         }
         HostId only = keyHolders.get(0);
+        if (cluster.copies().hasBackedUpKey(newest)) { // Bowline cannot check that the file is still usable
+            return Verdict.expected(
+                    State.PROTECTED,
+                    "If " + cluster.name(only) + " is lost, a restore needs the last site backup and its key");
+        }
         String cause = "Only " + cluster.name(only) + " has the key of the copies";
         String advice = cause + ". Back up the site, so that they can be restored if that host is lost";
         if (!only.equals(volume.source().host())) {

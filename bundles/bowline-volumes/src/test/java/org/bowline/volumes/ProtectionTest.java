@@ -319,8 +319,9 @@ class ProtectionTest {
 
         cluster.backedUpKeys.add(TestTree.MASTER.id());
         assertThat(status(0, ""))
-                .extracting(VolumeStatus::state, VolumeStatus::note, VolumeStatus::problem)
-                .containsExactly(State.PROTECTED, "", Optional.empty());
+                .extracting(VolumeStatus::state, VolumeStatus::problem)
+                .containsExactly(State.PROTECTED, Optional.empty());
+        assertThat(status(0, "").note()).contains("edge-a", "site backup");
     }
 
     @Test
