@@ -175,8 +175,8 @@ final class BackupParts {
     private static void notifyWritten(BackupPart part) {
         try {
             part.onSiteBackupWritten();
-        } catch (IOException e) {
-            LOG.warn("The site backup was written, but {} cannot record that: {}", part.directory(), e.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("The site backup was written, but {} cannot record that", part.directory(), e);
         }
     }
 

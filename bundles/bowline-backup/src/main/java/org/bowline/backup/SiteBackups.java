@@ -173,6 +173,11 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         return gaps;
     }
 
+    /** Returns whether a directory is on a disk that may survive this host. */
+    public boolean isOnOtherDisk(Path directory) throws IOException {
+        return BackupDirectory.isOnOtherDisk(directory, host.data());
+    }
+
     /** The backup is complete by now, so a group without a quorum must not make it fail. */
     private void recordManual(Instant start) {
         try {

@@ -53,7 +53,9 @@ class BackupCommandsTest {
                 machine.backups,
                 site);
         file = base.resolve("backup").toString();
-        assertThat(shell.run("backup:create", "--this-host", "-o", file).code()).isZero();
+        var written = shell.run("backup:create", "--this-host", "-o", file);
+        assertThat(written.code()).isZero();
+        assertThat(written.err()).contains("own disk");
     }
 
     @Test

@@ -90,6 +90,9 @@ public final class BackupCommands {
             List<String> gaps = new ArrayList<>();
             write(out, output, bytes -> gaps.addAll(backups.write(scope, bytes, out.actor())));
             gaps.forEach(out::warn);
+            if (output != null && !backups.isOnOtherDisk(file(output).resolveSibling("."))) {
+                out.warn("The file is on this host's own disk, and would be lost with it. Copy it elsewhere.");
+            }
             return gaps.isEmpty() ? OK : PARTIAL_FAILURE;
         }
     }
