@@ -55,7 +55,7 @@ function Changes({ changes }: { changes: PlanChange[] }) {
   const text = ({ what, note }: PlanChange) => (
     <>
       <Expandable text={what.replace(' -> ', ' → ')} />
-      {note && <span class="hint"> ({note})</span>}
+      {note && <span class="hint"> ({withLocalTimes(note)})</span>}
     </>
   );
   if (changes.every((change) => change.subject)) {
