@@ -35,7 +35,8 @@ public record ChartFiles(byte[] archive, String values, String schema) {
             for (var next = tar.nextEntry(); next.isPresent(); next = tar.nextEntry()) {
                 TarReader.Entry entry = next.get();
                 String name = ChartPaths.inChart(entry.path());
-                boolean wanted = name.equals("values.yaml") || name.equals("values.schema.json");
+                boolean wanted = entry.type() != TarReader.Type.DIRECTORY
+                        && (name.equals("values.yaml") || name.equals("values.schema.json"));
                 if (entry.offset() + entry.size() > MAX_UNPACKED || (wanted && entry.size() > MAX_FILE)) {
                     throw new IOException("it is too large when unpacked");
                 }

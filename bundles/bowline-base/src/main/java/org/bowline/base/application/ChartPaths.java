@@ -1,7 +1,7 @@
 package org.bowline.base.application;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** Interprets the paths in a chart archive as Helm does. */
 public final class ChartPaths {
@@ -12,9 +12,16 @@ public final class ChartPaths {
      * {@code ./Chart.yaml} is the chart's own file, and {@code ./web/Chart.yaml} is not.
      */
     public static String inChart(String member) {
-        return Arrays.stream(member.split("[/\\\\]", -1))
-                .skip(1)
-                .filter(segment -> !segment.isEmpty() && !segment.equals("."))
-                .collect(Collectors.joining("/"));
+        String[] segments = member.split("[/\\\\]", -1);
+        Deque<String> path = new ArrayDeque<>();
+        for (int i = 1; i < segments.length; i++) {
+            String segment = segments[i];
+            if (segment.equals("..") && !path.isEmpty() && !path.getLast().equals("..")) {
+                path.removeLast();
+            } else if (!segment.isEmpty() && !segment.equals(".")) {
+                path.addLast(segment);
+            }
+        }
+        return String.join("/", path);
     }
 }
