@@ -1,4 +1,4 @@
-import { Card, Chip, dateTime, Link, StatusAge, Table, useStatus, type Items, type Tone } from 'bowline';
+import { Card, Chip, dateTime, Link, sentence, StatusAge, Table, useStatus, type Items, type Tone } from 'bowline';
 import type { ApplicationStatus as Application } from 'rest';
 import { pagePath, ROW, type Props } from './context';
 import { Health, isUnknown, Links, readiness } from './Status';
@@ -56,13 +56,14 @@ function Volumes({ application }: Props) {
           const name = `${namespace}/${claim}`;
           const row = status?.items.find((one) => one.claim === name && !FORMER.includes(one.state));
           const state = row && !stale ? row.state : 'unknown';
-          const tone = row?.note && state !== 'degraded' ? 'calm' : (VOLUME_TONES[state] ?? 'calm');
+          const tone = row?.note && state !== 'protected' ? 'calm' : (VOLUME_TONES[state] ?? 'calm');
           return (
             <p style={ROW}>
               <Link href={`/volumes?claim=${name}`}>{claim}</Link>
               {(status || stale) && (
                 <Chip tone={calmed(application, tone)} text={state[0].toUpperCase() + state.slice(1)} />
               )}
+              {tone === 'calm' && row?.note && !stale && <span class="hint">{sentence(row.note)}</span>}
             </p>
           );
         })}

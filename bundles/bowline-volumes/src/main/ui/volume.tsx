@@ -32,7 +32,7 @@ export function State({ volume, stale }: { volume: Volume; stale: boolean }) {
   const why = (isCurrent(volume) && volume.activity) || volume.note;
   return (
     <>
-      <Chip tone={volume.note ? 'calm' : tone} text={text} />
+      <Chip tone={volume.note && tone !== 'good' ? 'calm' : tone} text={text} />
       {why && <span class="cell-why">{sentence(why)}</span>}
     </>
   );
