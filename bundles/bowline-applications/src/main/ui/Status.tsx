@@ -33,19 +33,27 @@ export function readiness(props: Props) {
 
 const isWeb = (url: string) => /^https?:\/\//.test(url);
 
-/** Only web addresses become links, because a chart can influence the URL. */
+const needsDns = (url: string) => isWeb(url) && !/^https?:\/\/[\d.]+(:|\/|$)/.test(url);
+
+/** Only web addresses become links, because a chart can influence the URL. Those that work without DNS are first. */
 export function Links({ application }: { application: Application }) {
   const link = (url: string) => (
     <a href={url} target="_blank" rel="noreferrer">
       {url}
     </a>
   );
+  const links = application.links.slice().sort((a, b) => Number(needsDns(a.url)) - Number(needsDns(b.url)));
   return (
     <>
-      {application.links.map(({ service, url }) => (
+      {links.map(({ service, url }) => (
         <p>
           {isWeb(url) && application.health !== 'stopped' ? link(url) : <code>{url}</code>}{' '}
           {!isWeb(url) && <span class="hint">{service}</span>}
+          {needsDns(url) && (
+            <Link class="hint" href="/docs/ingress">
+              (needs DNS)
+            </Link>
+          )}
         </p>
       ))}
       {application.links.length === 0 && 'None'}
