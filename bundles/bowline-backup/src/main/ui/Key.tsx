@@ -1,4 +1,4 @@
-import { Button, Copy, Field, Notice, post, ProblemNotice, useAction, useState } from 'bowline';
+import { Button, Copy, Field, Icon, Notice, post, ProblemNotice, useAction, useState } from 'bowline';
 import type { BackupKey } from 'rest';
 
 /**
@@ -30,7 +30,13 @@ export function useKeySetup(onActive: () => Promise<void>) {
             Store this key outside the site now. Bowline does not keep it, and you cannot restore a backup without it.
           </Notice>
           <code style={{ overflowWrap: 'anywhere' }}>{key.privateKey}</code>
-          <Copy text={key.privateKey} label="Copy the key" />
+          <div class="head-actions">
+            <Copy text={key.privateKey} label="Copy the key" />
+            <a class="button" href={asFile(key)} download="site-backup.key">
+              <Icon name="download" />
+              Save as a file
+            </a>
+          </div>
           <Field label="Stored key" hint="Paste your copy to activate it." value={stored} onInput={setStored} />
         </>
       )}
@@ -39,4 +45,9 @@ export function useKeySetup(onActive: () => Promise<void>) {
   return { button, form };
 }
 
-export const KEY_NEEDED = 'A site backup contains all passwords and data, so it is always encrypted. Create its key first.';
+/** Returns a URL with the key in the format of `backup:key`. */
+const asFile = ({ publicKey, privateKey }: BackupKey) =>
+  `data:text/plain,${encodeURIComponent(`# public key: ${publicKey}\n${privateKey}\n`)}`;
+
+export const KEY_NEEDED =
+  'A site backup contains all passwords and data, so it is always encrypted with a key that only you keep.';

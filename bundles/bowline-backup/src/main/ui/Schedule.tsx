@@ -5,6 +5,7 @@ import {
   Choice,
   Dialog,
   Field,
+  Link,
   Loading,
   Notice,
   ProblemNotice,
@@ -89,6 +90,11 @@ function ScheduleForm({ status: { schedule, destination }, reload, onClose }: Pr
       {found?.length === 0 && (
         <Notice kind="info">
           No disk is mounted under /mnt or /media on {host}. Mount a USB disk or a network share, and it appears here.
+          Without one, you can{' '}
+          <Link href="/backups?now" onClick={onClose}>
+            download a backup
+          </Link>{' '}
+          instead.
         </Notice>
       )}
       <Field
