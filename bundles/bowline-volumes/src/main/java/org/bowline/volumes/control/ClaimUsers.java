@@ -132,7 +132,7 @@ record ClaimUsers(List<Pod> pods, List<Workload> workloads) {
             }
         }
         if (!replaced.isEmpty()) {
-            plan.warning("These pods are replaced: " + String.join(", ", replaced));
+            plan.warning("These pods are unavailable until their volumes are ready: " + String.join(", ", replaced));
         }
     }
 }
