@@ -40,8 +40,8 @@ export function Setup() {
           autofocus
           hint={
             <>
-              You can find the code on the host’s console, in the agent’s log and in{' '}
-              <code>data/ui/setup-code</code>.
+              To see the code, run <code>bowline</code> as root on the host. It is also in{' '}
+              <code>data/ui/setup-code</code> in the agent’s base directory.
             </>
           }
         />

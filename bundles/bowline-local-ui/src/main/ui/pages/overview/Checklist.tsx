@@ -11,6 +11,7 @@ import { Icon } from '../../parts/Icon';
 import { Link } from '../../parts/Link';
 import { offersFor } from '../../registry';
 import { groupRole, useStore, type State } from '../../store';
+import { useUploads } from '../../uploads';
 import { CreateButton } from '../cluster/CreateDialog';
 import { UploadButton } from '../content/UploadButton';
 import { Standalone } from '../hosts/Standalone';
@@ -40,6 +41,7 @@ export function Checklist({ areas, onLink }: Props) {
   const [showToken, setShowToken] = useState(state.hosts.length === 1);
   const [charts, , reloadCharts] = useGet<ContentPage>(CHARTS);
   useEffect(() => void reloadCharts(), [state.content.total]);
+  const isUploading = useUploads().some((upload) => upload.state === 'sending' || upload.state === 'verifying');
   const clusters = state.cluster;
   const runsOther = clusters?.cluster && !isKubernetes(clusters.cluster);
   if (hidden || !clusters || runsOther || groupRole(state) === 'follower') return null;
@@ -50,7 +52,7 @@ export function Checklist({ areas, onLink }: Props) {
 
   const steps = [
     linkHosts(state, () => setShowToken(!showToken), showToken),
-    addKubernetes(clusters),
+    addKubernetes(clusters, isUploading),
     createCluster(clusters),
     installApplication(state, charts?.items ?? [], stateOf('applications')),
     setUpBackups(clusters, stateOf('backups')),
@@ -128,10 +130,11 @@ function linkHosts(state: State, toggleToken: () => void, showsToken: boolean): 
 
 const bundleOf = (clusters: Clusters) => clusters.providers.find((one) => isKubernetes(one) && one.content);
 
-function addKubernetes(clusters: Clusters): Step {
+function addKubernetes(clusters: Clusters, isUploading: boolean): Step {
   const title = 'Add Kubernetes';
   const version = clusters.cluster?.provider ?? bundleOf(clusters)?.title;
   if (version) return { title, state: 'done', text: `${version} is uploaded.` };
+  if (isUploading) return { title, state: 'busy', text: 'Your files are being uploaded.' };
   const text = (
     <>
       Upload a Kubernetes bundle. To make one, run <code>bowline pack kubernetes VERSION</code> on a computer with

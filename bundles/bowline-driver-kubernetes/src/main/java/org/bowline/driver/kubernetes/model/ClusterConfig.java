@@ -42,8 +42,8 @@ public record ClusterConfig(
                 new ClusterParameter(
                         VIRTUAL_IP,
                         "Virtual IP",
-                        "An unused address in the hosts' subnet for the Kubernetes API, the Local UI and load balancers."
-                                + " It moves to another control-plane node if a host fails. Optional.",
+                        "Optional. An unused address in the hosts' subnet for your applications, the Local UI and the"
+                                + " Kubernetes API. It moves to another control-plane node if a host fails.",
                         false,
                         "",
                         true),
