@@ -42,7 +42,7 @@ export function Progress({ attempt }: { attempt: BackupAttempt }) {
   }
   if (attempt.totalBytes) {
     return (
-      <div>
+      <div class="progress">
         <Loading text={`Writing the backup: ${bytes(attempt.bytes)} of about ${bytes(attempt.totalBytes)}`} />
         <Bar percent={Math.floor((100 * attempt.bytes) / attempt.totalBytes)} label="Progress of the backup" />
       </div>
@@ -84,13 +84,13 @@ export function DownloadDialog({ site, status, reload, onClose }: Props) {
       {!encrypted && key.button}
       {!needsKey && (
         <a
-          class={`button ${encrypted ? 'primary' : 'plain'}`}
+          class={`button ${encrypted && !earlier ? 'primary' : 'plain'}`}
           href={url(path)}
           download={file}
           onClick={() => setEarlier(status.attempts.map((one) => one.id))}
         >
           <Icon name="download" />
-          Download
+          {earlier ? 'Download again' : 'Download'}
         </a>
       )}
     </>

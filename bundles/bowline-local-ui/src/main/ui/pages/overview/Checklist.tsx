@@ -193,7 +193,7 @@ function installApplication(state: State, uploads: ContentItem[], applications: 
 function setUpBackups(clusters: Clusters, backups: AreaSummary['state']): Step {
   const title = 'Set up backups';
   if (backups !== 'none' && backups !== 'unknown') return { title, state: 'done', text: 'Backups are scheduled.' };
-  const text = 'A backup on another disk brings the site back, with its data, even if all hosts are lost.';
+  const text = 'Schedule backups to another disk. They bring the site back, with its data, even if all hosts are lost.';
   if (!isReady(clusters)) return { title, state: 'later', text };
   const button = (
     <Link class="button" href="/backups?setup">
