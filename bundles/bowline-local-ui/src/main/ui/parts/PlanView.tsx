@@ -52,9 +52,10 @@ function Consents({ plan }: { plan: Plan }) {
 
 /** Uses two columns if every change has a subject, and a list otherwise. */
 function Changes({ changes }: { changes: PlanChange[] }) {
-  const text = ({ what, note }: PlanChange) => (
+  // A change with a subject can quote a value, which must stay as it is.
+  const text = ({ subject, what, note }: PlanChange) => (
     <>
-      <Expandable text={what.replace(' -> ', ' → ')} />
+      <Expandable text={(subject ? what : withLocalTimes(what)).replace(' -> ', ' → ')} />
       {note && <span class="hint"> ({withLocalTimes(note)})</span>}
     </>
   );
