@@ -4,6 +4,7 @@ import {
   Dialog,
   Field,
   go,
+  Link,
   Loading,
   Notice,
   ProblemNotice,
@@ -105,7 +106,12 @@ function UpgradeDialog({ page, application, source }: Props & { source?: Package
       )}
       {caution && (
         <Notice kind={packageId ? 'warn' : 'info'}>
-          {sentence(caution)} {upToDate && 'Upload a newer package, or use Configure to change only the values.'}
+          {sentence(caution)}{' '}
+          {upToDate && (
+            <>
+              <Link href="/content">Upload a newer package</Link>, or use Configure to change only the values.
+            </>
+          )}
         </Notice>
       )}
     </ValuesDialog>
