@@ -17,7 +17,7 @@ export function Running() {
   const changes = JSON.stringify([link?.last?.status, updates?.rollout?.state, cluster?.cluster?.state]);
   useChange(changes, reload);
   const running = list?.items ?? [];
-  const waits = running.every((operation) => operation.status === 'paused');
+  const waits = running.every((operation) => operation.status === 'paused' || failedStep(operation));
   return (
     <span class="running">
       {running.length > 0 && connected && !failed && (
@@ -40,10 +40,14 @@ export function Running() {
   );
 }
 
+const failedStep = ({ steps }: Operation) => steps.find((step) => step.status === 'failed');
+
 /** Counts the steps if the future ones are known, and otherwise names the current one. */
 function summary(running: Operation[]): string {
   if (running.length > 1) return `${running.length} operations`;
   const [{ title, steps }] = running;
+  const failed = failedStep(running[0]);
+  if (failed) return `${title}: ${failed.title} (failed)`;
   const count = (status: string) => steps.filter((step) => step.status === status).length;
   if (count('pending') + count('in-progress') > 1) return `${title}: ${count('completed')} of ${steps.length}`;
   const current = steps.filter((step) => step.status !== 'completed').pop();
