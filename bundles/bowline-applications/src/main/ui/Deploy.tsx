@@ -206,7 +206,7 @@ function PackageValues(props: ValuesProps) {
     return (
       <PlanDialog
         {...{ page, title, path, body }}
-        verb="Confirm"
+        verb={application?.health === 'stopped' ? 'Confirm and start' : 'Confirm'}
         onBack={() => setReviewing(false)}
         onStarted={(started) => go(pagePath(upgraded?.id ?? qualifiedName(started)))}
       />
