@@ -14,7 +14,7 @@ import org.bowline.volumes.state.Snapshot;
  * The snapshot of one volume.
  *
  * @param name shared by the snapshots that were taken together in a namespace
- * @param label why the snapshot was taken, for users, such as "Before an upgrade from 1.2.0"
+ * @param label why the snapshot was taken, for users, such as "Before a change, at version 1.2.0"
  * @param claim as {@code namespace/name}
  * @param volume the id of the volume, which may since have been replaced or erased
  * @param application the application, version and revision that wrote the data, if known
@@ -62,7 +62,7 @@ public record SnapshotRow(
             case SCHEDULED -> "Scheduled";
             case MANUAL -> "Manual";
             case BEFORE_UPGRADE ->
-                origin.map(one -> "Before an upgrade from " + one.version()).orElse("Before an upgrade");
+                origin.map(one -> "Before a change, at version " + one.version()).orElse("Before a change");
             case TRANSFER -> "For a restore, move or backup";
             case PRECOPY -> "First copy for a move";
             case BACKUP -> "From a site backup";

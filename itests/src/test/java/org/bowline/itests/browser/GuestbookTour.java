@@ -84,7 +84,7 @@ public final class GuestbookTour implements AutoCloseable {
         ui.see("Unavailable");
         ui.look("volumes");
         ui.go("/volumes?claim=" + claim);
-        ui.see("Before an upgrade");
+        ui.see("Before a change");
         ui.look("volume");
         downloadFromASnapshot();
         ui.menu("Overview");
