@@ -141,7 +141,7 @@ function Replicated({ upload: { digests }, state }: { upload: Upload; state: Sta
     <Chip
       tone={busy ? 'busy' : 'good'}
       icon={busy ? 'sync' : 'check'}
-      text={listed ? `verified, synced to ${synced} of ${many(state.hosts.length, 'host')}` : 'verified'}
+      text={listed ? `uploaded, synced to ${synced} of ${many(state.hosts.length, 'host')}` : 'uploaded'}
     />
   );
 }

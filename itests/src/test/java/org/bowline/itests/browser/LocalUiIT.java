@@ -204,7 +204,7 @@ class LocalUiIT {
 
         a.upload(file);
 
-        a.see("verified, synced to 2 of 2 hosts");
+        a.see("uploaded, synced to 2 of 2 hosts");
         a.seeRow("site-maps.bin", "20.0 MiB", "2 of 2 hosts", "by admin on alpha");
         a.look("content-leader");
         a.lookNarrow("content-leader");
@@ -316,7 +316,7 @@ class LocalUiIT {
 
         a.upload(Files.write(folder.resolve("images.tar.gz"), TestImages.gzip(images.tar())));
 
-        a.see("verified, synced to 2 of 2 hosts");
+        a.see("uploaded, synced to 2 of 2 hosts");
         a.look("content-images");
         b.press("quay.io/team/app:1.0, docker.io/library/redis:7");
         b.see("Images in images.tar", "linux/amd64", "Pull by tag");

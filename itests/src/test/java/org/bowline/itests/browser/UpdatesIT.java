@@ -81,7 +81,7 @@ class UpdatesIT {
 
         a.drop(releases.of("0.1.1", 2, jar));
 
-        a.see("verified, synced to 2 of 2 hosts");
+        a.see("uploaded, synced to 2 of 2 hosts");
         a.seeRow("bowline 0.1.1", "local-ui", "0.1.0 → 0.1.1", "hot", "tests", "Ready to roll out");
         a.look("updates-release");
         assertThat(b.button("Upload")).hasAttribute("aria-disabled", "true");

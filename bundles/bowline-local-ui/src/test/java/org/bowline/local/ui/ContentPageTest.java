@@ -25,7 +25,7 @@ class ContentPageTest extends PageTest {
 
         browser.choose(file);
 
-        browser.see("verified, synced to 1 of 1 host");
+        browser.see("uploaded, synced to 1 of 1 host");
         browser.seeRows(
                 "Content items",
                 rows -> rows.hasSize(2)
@@ -45,7 +45,7 @@ class ContentPageTest extends PageTest {
                 Files.writeString(files.resolve("notes.txt"), "tide tables"),
                 Files.writeString(files.resolve(name), "high"));
 
-        browser.see("2 files", "verified, synced to 1 of 1 host");
+        browser.see("2 files", "uploaded, synced to 1 of 1 host");
         browser.seeRows(
                 "Content items",
                 rows -> rows.anyMatch(row -> row.startsWith("notes.txt") && row.contains("11 B"))
@@ -120,7 +120,7 @@ class ContentPageTest extends PageTest {
 
         browser.choose(file);
 
-        browser.see("verified, synced to 1 of 1 host");
+        browser.see("uploaded, synced to 1 of 1 host");
     }
 
     @Test

@@ -63,7 +63,7 @@ class UpdatesPageTest extends PageTest {
 
         browser.choose(file);
 
-        browser.see("bowline-0.1.2.release", "verified, synced to 4 of 4 hosts", "This is a release of Bowline");
+        browser.see("bowline-0.1.2.release", "uploaded, synced to 4 of 4 hosts", "This is a release of Bowline");
     }
 
     @Test
