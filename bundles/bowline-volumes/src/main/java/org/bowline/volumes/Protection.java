@@ -123,7 +123,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
     }
 
     private Verdict blameOwnHost(Verdict verdict) {
-        return cluster.copies().isReachable(volume.source().host()) ? verdict : verdict.causedBy(SharedCause.LOST_HOST);
+        return cluster.isOffline(volume.source().host()) ? verdict.causedBy(SharedCause.LOST_HOST) : verdict;
     }
 
     /** Attributes missing copies to a lost node, unless a snapshot or a copy has also failed. */
@@ -359,7 +359,7 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                     : "Check on the Cluster page whether the volume is being restored. If not, run volume:restore "
                             + claim + ".";
         }
-        if (cluster.copies().isReachable(volume.source().host())) {
+        if (!cluster.isOffline(volume.source().host())) {
             return "Add the host to the cluster again, or run volume:move " + claim + ".";
         }
         if (newestWithCopies(1).isEmpty()) {

@@ -105,6 +105,15 @@ class ProtectionTest {
     }
 
     @Test
+    void aHostThatOnlyTheNodesHaveLostSoFarIsNotTakenForARemovedOne() {
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.justLost.add(A);
+
+        assertThat(SharedCause.LOST_HOST.explains(problem())).isTrue();
+        assertThat(problem().fix()).contains("volume:restore");
+    }
+
+    @Test
     void aStolenHostIsNamedAndIsNotExpectedBack() {
         cluster.add(SCHEDULED, 1, A, B);
         cluster.lost.add(A);
