@@ -83,7 +83,12 @@ export function RestoreDialog({ claim, snapshots, initial, after, onClose }: Res
     >
       <Choice label="Snapshot" value={snapshot} options={options} onPick={pick} />
       {choice}
-      <Field label="Restore into a new claim (optional)" value={newClaim} onInput={setNewClaim} />
+      <Field
+        label="Restore as a copy (optional)"
+        hint="Enter a new name to get the snapshot as a second volume. The application then keeps its current data."
+        value={newClaim}
+        onInput={setNewClaim}
+      />
     </PlanConfirm>
   );
 }
