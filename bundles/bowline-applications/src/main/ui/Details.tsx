@@ -145,6 +145,7 @@ function Problems({ application: { problems, health } }: Props) {
 function Running({ page, application }: Props) {
   const { activity, waitingFor, ready, desired } = application;
   const [operation, failed] = usePolled<Operation>(`/operations/${encodeURIComponent(application.operation)}`);
+  const isCrashing = application.pods.some((pod) => !pod.ready && pod.restarts > 0);
   const message = failed ? `The progress is unknown. ${sentence(failed.title)}` : operation?.steps.at(-1)?.message;
   return (
     <Notice kind="info">
@@ -152,7 +153,7 @@ function Running({ page, application }: Props) {
       {message && <p style={{ marginBottom: '8px' }}>{message}</p>}
       {operation?.reason && <p style={{ marginBottom: '8px' }}>{sentence(operation.reason.detail)}</p>}
       {waitingFor.length > 0 && desired > 0 && (
-        <details class="app-details" style={{ marginBottom: '8px' }}>
+        <details class="app-details" open={isCrashing} style={{ marginBottom: '8px' }}>
           <summary>{`${ready} of ${desired} pods are ready`}</summary>
           <ul class="lines">
             {waitingFor.map((state) => (
