@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Derives the state of the workloads and of their Services. */
 public final class WorkloadRules {
     private static final String SYSTEM = "kube-system";
+    private static final String HELM_RELEASE = "meta.helm.sh/release-name";
     private static final Duration STARTUP = Duration.ofMinutes(5); // Helm's default timeout
     private static final Set<String> NORMAL_WAITS = Set.of("ContainerCreating", "PodInitializing");
 
@@ -162,7 +163,8 @@ public final class WorkloadRules {
         WorkloadRules rules = new WorkloadRules(state, lost);
         List<Reason> problems = new ArrayList<>();
         for (Found found : rules.all()) {
-            if (found.workload().ready() < found.workload().desired() && !rules.isChanging(found, now)) {
+            boolean lacksPods = found.workload().ready() < found.workload().desired();
+            if (lacksPods && !isApplication(found.object()) && !rules.isChanging(found, now)) {
                 problems.add(notReady(found.workload()));
             }
         }
@@ -173,6 +175,12 @@ public final class WorkloadRules {
                             "Choose another port, or add an address to the cluster's address pool.")));
         }
         return problems;
+    }
+
+    /** The applications module reports every Helm release, with the cause, so its problems are not the cluster's. */
+    private static boolean isApplication(HasMetadata workload) {
+        return workload.getMetadata().getAnnotations().containsKey(HELM_RELEASE)
+                && !workload.getMetadata().getNamespace().equals(SYSTEM);
     }
 
     private static Reason notReady(Workload workload) {

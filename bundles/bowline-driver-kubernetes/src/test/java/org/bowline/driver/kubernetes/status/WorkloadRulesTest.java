@@ -82,6 +82,15 @@ class WorkloadRulesTest {
     }
 
     @Test
+    void aFailingApplicationIsNotAProblemOfTheCluster() {
+        web.getMetadata().getAnnotations().put("meta.helm.sh/release-name", "shop");
+        assertThat(problems(web)).isEmpty();
+
+        web.getMetadata().setNamespace("kube-system");
+        assertThat(problems(web)).hasSize(1);
+    }
+
+    @Test
     void aWorkloadOfTheClusterItselfMustAlwaysBeReady() {
         web.getMetadata().setNamespace("kube-system");
 
