@@ -1,5 +1,6 @@
 package org.bowline.applications.status;
 
+import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
@@ -49,18 +50,28 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
         return Optional.of(new Cause(Cause.Rank.NETWORK, reason.detail(), reason.fix()));
     }
 
-    /** A node is joining while it is new to Kubernetes, and no application's pod is ready on it. */
+    /** A node is joining while it is new or has just booted, and no application's pod is ready on it. */
     private boolean isJoining(Node node, Instant now) {
         boolean isNew = objects.nodes()
                 .get(node.name())
-                .map(registered -> Instant.parse(registered.getMetadata().getCreationTimestamp()))
-                .map(created -> Duration.between(created, now).abs().compareTo(JOIN_TIME) < 0)
+                .map(DnsOutage::lastChange)
+                .map(changed -> Duration.between(changed, now).abs().compareTo(JOIN_TIME) < 0)
                 .orElse(true);
         return isNew
                 && objects.pods().all().stream()
                         .filter(pod -> node.name().equals(pod.getSpec().getNodeName()))
                         .noneMatch(pod ->
                                 !NAMESPACE.equals(pod.getMetadata().getNamespace()) && Readiness.isPodReady(pod));
+    }
+
+    /** Returns when the node last became ready or unready, or else when it was registered. */
+    private static Instant lastChange(io.fabric8.kubernetes.api.model.Node node) {
+        return Instant.parse(Stream.ofNullable(node.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> "Ready".equals(condition.getType()))
+                .flatMap(condition -> Stream.ofNullable(condition.getLastTransitionTime()))
+                .findFirst()
+                .orElse(node.getMetadata().getCreationTimestamp()));
     }
 
     private List<Node> withoutDns() {

@@ -34,6 +34,8 @@ class DnsOutageTest {
     private final List<HasMetadata> objects =
             new ArrayList<>(List.of(object(DaemonSet.class, "metadata: {name: coredns, namespace: kube-system}")));
 
+    private String nodeStatus = "{}";
+
     private static Node node(String name, boolean lost) {
         return new Node(name, HOST, name, "192.0.2.1", lost, !lost, true);
     }
@@ -65,7 +67,7 @@ class DnsOutageTest {
         List<HasMetadata> all = new ArrayList<>(objects);
         for (Node node : nodes) {
             String yaml = "metadata: {name: %s, creationTimestamp: '%s'}".formatted(node.name(), Instant.EPOCH);
-            all.add(object(io.fabric8.kubernetes.api.model.Node.class, yaml));
+            all.add(object(io.fabric8.kubernetes.api.model.Node.class, yaml + "\nstatus: " + nodeStatus));
         }
         return new DnsOutage(ClusterState.of(all), nodes).finding(Instant.EPOCH.plus(nodeAge));
     }
@@ -81,6 +83,15 @@ class DnsOutageTest {
 
         pod("shop", "web", "b", READY);
         assertThat(finding(Duration.ofMinutes(1))).isPresent();
+    }
+
+    @Test
+    void aNodeThatHasJustBootedGetsTheSameTimeAsANewOne() {
+        dns("a", READY);
+        nodeStatus = "{conditions: [{type: Ready, status: 'True', lastTransitionTime: '1970-01-01T01:00:00Z'}]}";
+
+        assertThat(finding(Duration.ofMinutes(61))).isEmpty();
+        assertThat(finding(Duration.ofMinutes(66))).isPresent();
     }
 
     private ApplicationStatus status() {
