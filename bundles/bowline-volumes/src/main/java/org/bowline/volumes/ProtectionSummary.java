@@ -18,6 +18,7 @@ final class ProtectionSummary {
             rule(is(VolumeStatus.State.UNKNOWN), State.UNKNOWN, "unknown"),
             rule(isReported(VolumeStatus.State.UNPROTECTED), State.WARNING, "unprotected"),
             rule(isReported(VolumeStatus.State.DEGRADED), State.WARNING, "degraded"),
+            rule(volume -> VolumeMonitor.NOT_IN_USE.contains(volume.state()), State.BUSY, "changing"),
             rule(is(VolumeStatus.State.DEGRADED), State.NONE, "without backup"),
             rule(is(VolumeStatus.State.UNPROTECTED), State.NONE, "not copied"));
 

@@ -1,5 +1,6 @@
 package org.bowline.volumes;
 
+import java.util.HashSet;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class VolumeMonitor implements SiteCheck, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeMonitor.class);
     private static final Duration REUSE = Duration.ofSeconds(30); // copies become too old without any event
-    private static final Set<State> NOT_IN_USE = Set.of(State.UNUSED, State.REPLACED, State.UNRECORDED);
+    static final Set<State> NOT_IN_USE = Set.of(State.UNUSED, State.REPLACED, State.UNRECORDED);
 
     private final KubernetesAccess kubernetes;
     private final Group group;
@@ -202,20 +203,39 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
         boolean restorable = volume.state() == State.UNAVAILABLE
                 && SharedCause.LOST_HOST.explains(reason)
                 && volume.newest().isPresent();
-        return restorable
+        if (!restorable) {
+            return new Finding(subject, reason, page, false, alert);
+        }
+        return volume.activity().isEmpty()
                 ? new Finding(subject, reason, page + "&restore", false, alert, "Restore the volume")
-                : new Finding(subject, reason, page, false, alert);
+                : new Finding(subject, reason, page, false, alert, "Show the progress");
     }
 
     @Override
     public Optional<AreaSummary> summary() {
         try {
-            return Optional.of(ProtectionSummary.of(volumes().items().stream()
-                    .filter(volume -> !NOT_IN_USE.contains(volume.state()))
-                    .toList()));
+            return Optional.of(ProtectionSummary.of(forSummary(volumes().items())));
         } catch (RefusedException e) {
             return Optional.of(AreaSummary.unknown(AreaSummary.Area.DATA_PROTECTION, e.detail()));
         }
+    }
+
+    /** Returns the volumes in use, and the previous volume of each claim that a restore has left without one so far. */
+    static List<VolumeStatus> forSummary(List<VolumeStatus> volumes) {
+        List<VolumeStatus> result = new ArrayList<>();
+        Set<String> claims = new HashSet<>();
+        for (VolumeStatus volume : volumes) {
+            if (!NOT_IN_USE.contains(volume.state())) {
+                result.add(volume);
+                claims.add(volume.claim());
+            }
+        }
+        for (VolumeStatus volume : volumes) {
+            if (!volume.activity().isEmpty() && claims.add(volume.claim())) {
+                result.add(volume);
+            }
+        }
+        return result;
     }
 
     @Override

@@ -37,6 +37,33 @@ class ProtectionSummaryTest {
     }
 
     @Test
+    void aClaimThatIsBetweenTwoVolumesIsChangingRatherThanMissing() {
+        VolumeStatus idle = volume(VolumeStatus.State.REPLACED, "", false);
+        VolumeStatus switching = new VolumeStatus(
+                "shop/data",
+                "v0",
+                "edge-2",
+                Optional.empty(),
+                1,
+                VolumeStatus.State.REPLACED,
+                false,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                "Switching to the new volumes");
+
+        assertThat(summaryOf(switching, switching))
+                .extracting(AreaSummary::state, AreaSummary::figure)
+                .containsExactly(State.BUSY, "1 volume");
+        assertThat(summaryOf(switching, PROTECTED).state()).isEqualTo(State.OK);
+        assertThat(summaryOf(idle).state()).isEqualTo(State.NONE);
+    }
+
+    private static AreaSummary summaryOf(VolumeStatus... all) {
+        return ProtectionSummary.of(VolumeMonitor.forSummary(List.of(all)));
+    }
+
+    @Test
     void aDegradedVolumeIsAWarningOnlyIfAnIncidentExplainsIt() {
         assertThat(besideAProtectedOne(VolumeStatus.State.DEGRADED, "", true).state())
                 .isEqualTo(State.WARNING);
