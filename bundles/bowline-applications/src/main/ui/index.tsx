@@ -186,7 +186,7 @@ function offers(item: ContentItem, clusters: ClusterView | null) {
       if (!chart) return [];
       const version = tag.replace('_', '+');
       const page = `/applications?install=${encodeURIComponent(`${chart}:${version}`)}`;
-      return [{ what: `${chart} ${version}`, action: `Install ${chart} ${version}`, page, blocked }];
+      return [{ what: `${chart} ${version}`, action: 'Install or upgrade', page, blocked }];
     });
 }
 

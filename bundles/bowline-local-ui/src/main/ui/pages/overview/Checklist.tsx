@@ -182,9 +182,9 @@ function installApplication(state: State, uploads: ContentItem[], applications: 
       </>
     );
   if (!isReady(state.cluster)) return { title, state: 'later', text };
-  const offers = packages.map(({ page, action }) => (
+  const offers = packages.map(({ page, what }) => (
     <Link key={page} class="button primary" href={page}>
-      {action}
+      Install {what}
     </Link>
   ));
   return { title, state: 'open', text, actions: offers.length > 0 ? offers : <UploadButton /> };
