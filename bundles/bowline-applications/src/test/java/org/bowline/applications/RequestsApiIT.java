@@ -1,5 +1,6 @@
 package org.bowline.applications;
 
+import org.bowline.applications.status.ApplicationMetrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -225,7 +226,7 @@ class RequestsApiIT extends ModuleFixture {
         ApplicationReports reports = new ApplicationReports(monitor, logs);
         Map<Object, Object> gauges = new HashMap<>();
 
-        reports.collect(TestServices.proxy(
+        new ApplicationMetrics(monitor).collect(TestServices.proxy(
                 Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
 
         assertThat(gauges)

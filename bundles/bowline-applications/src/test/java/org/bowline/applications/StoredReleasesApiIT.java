@@ -1,5 +1,6 @@
 package org.bowline.applications;
 
+import org.bowline.applications.status.ApplicationMetrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.entry;
@@ -241,9 +242,12 @@ class StoredReleasesApiIT extends ModuleFixture {
 
         ApplicationReports reports = new ApplicationReports(monitor, logs);
         Map<Object, Object> gauges = new HashMap<>();
-        reports.collect(TestServices.proxy(
+        new ApplicationMetrics(monitor).collect(TestServices.proxy(
                 Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
-        assertThat(gauges).containsEntry("bowline_application_up", 1);
+        assertThat(gauges)
+                .containsEntry("bowline_application_up", 1)
+                .as("what the graphs need from this one source")
+                .containsKeys("bowline_application_health", "bowline_application_desired_pods");
         assertThat(reports.problems()).extracting(SiteCheck.Finding::outage).containsExactly(false);
     }
 

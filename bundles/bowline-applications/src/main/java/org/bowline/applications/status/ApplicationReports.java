@@ -10,8 +10,6 @@ import org.bowline.api.Reason;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
-import org.bowline.spi.metrics.MetricSource;
-import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.monitoring.SupportSource;
@@ -21,9 +19,9 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/** Reports the applications to health checks, alerts, metrics and support bundles. Thread-safe. */
-@Component(service = {SiteCheck.class, MetricSource.class, SupportSource.class})
-public final class ApplicationReports implements SiteCheck, MetricSource, SupportSource {
+/** Reports the applications to health checks, alerts and support bundles. Thread-safe. */
+@Component(service = {SiteCheck.class, SupportSource.class})
+public final class ApplicationReports implements SiteCheck, SupportSource {
     private static final int LOG_LINES = 200; // for each container
     private static final int MAX_PODS = 30; // for each application
 
@@ -65,37 +63,6 @@ public final class ApplicationReports implements SiteCheck, MetricSource, Suppor
                         cause.refusal(), "The application %s is %s. %s".formatted(status.id(), state, cause.detail())),
                 "/applications?name=" + status.id(),
                 status.health() != Health.DEGRADED);
-    }
-
-    @Override
-    public void collect(Metrics metrics) {
-        for (ApplicationStatus status : monitor.latest()) {
-            if (status.health() != Health.NOT_INSTALLED) {
-                String[] labels = {"application", status.name(), "namespace", status.namespace()};
-                if (status.health() != Health.STOPPED) { // a rule that alerts on 0 must not fire
-                    metrics.gauge(
-                            "bowline_application_up",
-                            "Whether every workload is known to have a ready pod.",
-                            status.serves() ? 1 : 0,
-                            labels);
-                }
-                metrics.gauge(
-                        "bowline_application_ready_pods",
-                        "The pods that are known to be ready.",
-                        status.ready(),
-                        labels);
-                metrics.gauge(
-                        "bowline_application_desired_pods",
-                        "The pods that should be running.",
-                        status.desired(),
-                        labels);
-                metrics.gauge(
-                        "bowline_application_last_operation_failed",
-                        "Whether the last operation failed.",
-                        status.lastFailure().isEmpty() ? 0 : 1,
-                        labels);
-            }
-        }
     }
 
     @Override
