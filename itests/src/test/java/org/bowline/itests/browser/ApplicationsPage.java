@@ -118,7 +118,7 @@ final class ApplicationsPage {
     /** Waits until the application has a web link, and returns the URLs. */
     List<String> links(String id) {
         awaitStatus(id, "http");
-        return row(id).locator("[data-label=Links] a").allInnerTexts();
+        return row(id).locator("[data-label=Links] a[target]").allInnerTexts();
     }
 
     /** Waits until the last operation has failed, and returns the explanation. */

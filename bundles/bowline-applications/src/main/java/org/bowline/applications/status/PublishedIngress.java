@@ -27,12 +27,12 @@ public record PublishedIngress(Ingress ingress, ClusterState cluster) {
                 .toList();
     }
 
-    /** Returns a link for each rule, followed by the address if the application also opens there. */
+    /** Returns a link for each rule. If the application also opens at the address, which needs no DNS, that is first. */
     List<Link> links() {
         Stream<Ingress> copies = cluster.ingresses().in(ingress.getMetadata().getNamespace()).stream()
                 .filter(other -> Traefik.isGenerated(other) && other.hasOwnerReferenceFor(ingress));
         Stream<String> atAddress = copies.flatMap(this::urls).min(Comparator.comparingInt(String::length)).stream();
-        Stream<String> urls = Stream.concat(urls(ingress), atAddress);
+        Stream<String> urls = Stream.concat(atAddress, urls(ingress));
         return urls.distinct()
                 .limit(MAX_LINKS)
                 .map(url -> new Link(ingress.getMetadata().getName(), url))

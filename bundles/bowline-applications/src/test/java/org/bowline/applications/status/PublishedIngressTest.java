@@ -33,7 +33,7 @@ class PublishedIngressTest {
 
         assertThat(new PublishedIngress(ingress, ClusterState.of(traefik, copy)).links())
                 .extracting(Link::url)
-                .containsExactly("https://shop.site.internal/", "http://shop.example.com/", "http://192.0.2.100/");
+                .containsExactly("http://192.0.2.100/", "https://shop.site.internal/", "http://shop.example.com/");
     }
 
     @Test
