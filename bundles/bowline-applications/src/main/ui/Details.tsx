@@ -8,14 +8,15 @@ import {
   usePolled,
   useQuery,
   type ComponentChildren,
+  type Items,
 } from 'bowline';
-import type { Operation } from 'rest';
-import { isInstalled, pagePath, whyBlocked, type Props } from './context';
+import type { HistoryEntry, Operation } from 'rest';
+import { isInstalled, pagePath, restPath, whyBlocked, type Props } from './context';
 import { ConfigureDialog, DeployDialog } from './Deploy';
 import { Events, History } from './History';
 import { FailureLogButton, Logs, Notes } from './Logs';
 import { Overview, Pods } from './Overview';
-import { SwitchDialog, UninstallDialog } from './Plan';
+import { RollbackDialog, SwitchDialog, UninstallDialog } from './Plan';
 
 /** The first tab has no query parameter. Other modules rely on that to add their cards to it. */
 const TABS: [name: string, title: string, component: (props: Props) => ComponentChildren][] = [
@@ -46,7 +47,10 @@ export function Details({ page, application, notices }: Props & { notices: Compo
           <Notice kind="bad">
             <strong>The last operation failed</strong>
             <p style={{ whiteSpace: 'pre-wrap', marginBottom: '8px' }}>{sentence(lastFailure)}</p>
-            <FailureLogButton {...props} text="Show the saved log" />
+            <div class="app-row">
+              <RollBackFailure {...props} />
+              <FailureLogButton {...props} text="Show the saved log" />
+            </div>
           </Notice>
         ) : null}
       </div>
@@ -59,6 +63,19 @@ export function Details({ page, application, notices }: Props & { notices: Compo
       </nav>
       <Content {...props} />
     </>
+  );
+}
+
+/** The installed revision can be restored only after a failed change that was not rolled back. */
+function RollBackFailure({ page, application }: Props) {
+  const { revision, version } = application;
+  const [history] = usePolled<Items<HistoryEntry>>(`${restPath(application)}/history`);
+  if (!history?.items.some((entry) => entry.restorable && entry.revision === revision)) return null;
+  const open = () => page.open(<RollbackDialog {...{ page, application, revision }} />);
+  return (
+    <Button kind="primary" icon="undo" reason={whyBlocked(page, application)} onClick={open}>
+      Roll back to {version}
+    </Button>
   );
 }
 

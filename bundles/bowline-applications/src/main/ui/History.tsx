@@ -21,7 +21,7 @@ import { RollbackDialog } from './Plan';
 const ACTIONS: Record<HistoryEntry['action'], string> = {
   install: 'Install VERSION',
   upgrade: 'Upgrade to VERSION',
-  configure: 'Configure',
+  configure: 'Configure VERSION',
   rollback: 'Roll back to VERSION',
   uninstall: 'Uninstall VERSION',
   restart: 'Restart',
