@@ -334,7 +334,7 @@ public enum Refusal implements RefusalType {
             5,
             "The request body is arriving too slowly",
             "Send the body without pauses, and reduce the number of concurrent requests."),
-    NOT_FOUND(404, 4, "Not found", "Check the name, id or path. The API is described in openapi.json."),
+    NOT_FOUND(404, 4, "Not found", "Check the name, id or path."),
     METHOD_NOT_ALLOWED(405, 2, "Method not allowed", "See openapi.json for the supported methods."),
     STARTING(503, 7, "A module is starting", "Try again in a few seconds."),
     CANNOT_START(

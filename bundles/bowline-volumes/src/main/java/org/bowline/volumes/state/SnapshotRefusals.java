@@ -42,8 +42,8 @@ public final class SnapshotRefusals {
             "volume-node-unavailable",
             409,
             "No node can take the volume",
-            "Choose a reachable node that can run the pods and has enough space, or add one to the cluster."
-                    + " A lost volume can be restored on any reachable node that you name.");
+            "Choose a reachable host from cluster:status that can run the pods and has enough space, or add one to the cluster."
+                    + " A lost volume can be restored on any reachable host that you name.");
     public static final RefusalType NAME_REQUIRED = RefusalType.of(
             "snapshot-required",
             409,
