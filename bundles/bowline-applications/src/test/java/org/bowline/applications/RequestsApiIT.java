@@ -1,6 +1,5 @@
 package org.bowline.applications;
 
-import org.bowline.applications.status.ApplicationMetrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -25,6 +24,7 @@ import org.bowline.applications.model.ApplicationStatus.Health;
 import org.bowline.applications.operation.Cleanup;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Task;
+import org.bowline.applications.status.ApplicationMetrics;
 import org.bowline.applications.status.ApplicationReports;
 import org.bowline.base.trust.TrustRule;
 import org.bowline.spi.metrics.Metrics;
@@ -226,8 +226,9 @@ class RequestsApiIT extends ModuleFixture {
         ApplicationReports reports = new ApplicationReports(monitor, logs);
         Map<Object, Object> gauges = new HashMap<>();
 
-        new ApplicationMetrics(monitor).collect(TestServices.proxy(
-                Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
+        new ApplicationMetrics(monitor)
+                .collect(TestServices.proxy(
+                        Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
 
         assertThat(gauges)
                 .containsEntry("bowline_application_up", 0)

@@ -1,6 +1,5 @@
 package org.bowline.applications;
 
-import org.bowline.applications.status.ApplicationMetrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.entry;
@@ -39,6 +38,7 @@ import org.bowline.applications.state.Phase;
 import org.bowline.applications.state.ReleaseState;
 import org.bowline.applications.state.Request;
 import org.bowline.applications.state.Task;
+import org.bowline.applications.status.ApplicationMetrics;
 import org.bowline.applications.status.ApplicationReports;
 import org.bowline.base.operation.Run;
 import org.bowline.spi.metrics.Metrics;
@@ -242,8 +242,9 @@ class StoredReleasesApiIT extends ModuleFixture {
 
         ApplicationReports reports = new ApplicationReports(monitor, logs);
         Map<Object, Object> gauges = new HashMap<>();
-        new ApplicationMetrics(monitor).collect(TestServices.proxy(
-                Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
+        new ApplicationMetrics(monitor)
+                .collect(TestServices.proxy(
+                        Metrics.class, (proxy, method, arguments) -> gauges.put(arguments[0], arguments[2])));
         assertThat(gauges)
                 .containsEntry("bowline_application_up", 1)
                 .as("what the graphs need from this one source")

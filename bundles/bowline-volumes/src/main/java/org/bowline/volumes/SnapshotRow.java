@@ -62,7 +62,8 @@ public record SnapshotRow(
             case SCHEDULED -> "Scheduled";
             case MANUAL -> "Manual";
             case BEFORE_UPGRADE ->
-                origin.map(one -> "Before a change, at version " + one.version()).orElse("Before a change");
+                origin.map(one -> "Before a change, at version " + one.version())
+                        .orElse("Before a change");
             case TRANSFER -> "For a restore, move or backup";
             case PRECOPY -> "First copy for a move";
             case BACKUP -> "From a site backup";

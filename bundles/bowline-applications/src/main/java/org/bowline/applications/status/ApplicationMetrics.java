@@ -44,16 +44,8 @@ public final class ApplicationMetrics implements MetricSource {
                     status.serves() ? 1 : 0,
                     labels);
         }
-        metrics.gauge(
-                "bowline_application_ready_pods",
-                "The pods that are known to be ready.",
-                status.ready(),
-                labels);
-        metrics.gauge(
-                "bowline_application_desired_pods",
-                "The pods that should be running.",
-                status.desired(),
-                labels);
+        metrics.gauge("bowline_application_ready_pods", "The pods that are known to be ready.", status.ready(), labels);
+        metrics.gauge("bowline_application_desired_pods", "The pods that should be running.", status.desired(), labels);
         metrics.gauge(
                 "bowline_application_last_operation_failed",
                 "Whether the last operation failed.",

@@ -27,7 +27,9 @@ public record PublishedIngress(Ingress ingress, ClusterState cluster) {
                 .toList();
     }
 
-    /** Returns a link for each rule. If the application also opens at the address, which needs no DNS, that is first. */
+    /**
+     * Returns a link for each rule. If the application also opens at the address, which needs no DNS, that is first.
+     */
     List<Link> links() {
         Stream<Ingress> copies = cluster.ingresses().in(ingress.getMetadata().getNamespace()).stream()
                 .filter(other -> Traefik.isGenerated(other) && other.hasOwnerReferenceFor(ingress));
