@@ -55,7 +55,7 @@ class BackupCommandsTest {
         file = base.resolve("backup").toString();
         var written = shell.run("backup:create", "--this-host", "-o", file);
         assertThat(written.code()).isZero();
-        assertThat(written.err()).contains("own disk");
+        assertThat(written.error()).contains("own disk");
     }
 
     @Test
