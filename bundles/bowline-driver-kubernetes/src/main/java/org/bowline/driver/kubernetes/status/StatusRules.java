@@ -140,11 +140,9 @@ public final class StatusRules {
                 objects.map(state -> WorkloadRules.list(state, lost)).orElse(List.of());
 
         Set<Reason> problems = new LinkedHashSet<>();
-        if (apiProblem.isPresent()) {
-            problems.addAll(apiCauses());
-            problems.add(apiProblem.get());
-        }
+        apiProblem.ifPresent(outage -> problems.addAll(apiCauses()));
         problems.addAll(hostProblems());
+        apiProblem.ifPresent(problems::add);
         problems.addAll(networkProblems());
         objects.ifPresent(state -> {
             problems.addAll(detachedClaims());

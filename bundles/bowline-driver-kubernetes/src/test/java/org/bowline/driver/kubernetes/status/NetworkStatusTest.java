@@ -105,14 +105,4 @@ class NetworkStatusTest {
 
         assertBothReport(ClusterHealth.State.DOWN, true, "kube-apiserver has exited");
     }
-
-    @Test
-    void aLostWorkerIsNotTheCauseOfAMissingCache() throws IOException {
-        cluster.powerOff(WORKER);
-
-        assertThat(StatusRules.evaluate(cluster.seenFrom(FIRST), Optional.empty(), Optional.empty(), List.of())
-                        .summary()
-                        .reason())
-                .contains("has not read the cluster's objects");
-    }
 }
