@@ -123,6 +123,9 @@ abstract class KubernetesScenario {
                     .as("%s", status.path("problems"))
                     .isEqualTo("healthy");
             assertThat(status.findValuesAsText("condition")).hasSize(nodes).containsOnly("Ready");
+            assertThat(status.path("workloads"))
+                    .as("the health ignores the workloads of applications")
+                    .allMatch(one -> one.path("ready").asInt() >= one.path("desired").asInt());
         });
     }
 

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.status;
 
+import java.util.Map;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkloadRules {
     private static final String SYSTEM = "kube-system";
     private static final String HELM_RELEASE = "meta.helm.sh/release-name";
+    private static final String HELM_NAMESPACE = "meta.helm.sh/release-namespace";
     private static final Duration STARTUP = Duration.ofMinutes(5); // Helm's default timeout
     private static final Set<String> NORMAL_WAITS = Set.of("ContainerCreating", "PodInitializing");
 
@@ -164,7 +166,7 @@ public final class WorkloadRules {
         List<Reason> problems = new ArrayList<>();
         for (Found found : rules.all()) {
             boolean lacksPods = found.workload().ready() < found.workload().desired();
-            if (lacksPods && !isApplication(found.object()) && !rules.isChanging(found, now)) {
+            if (lacksPods && !rules.isApplication(found.object()) && !rules.isChanging(found, now)) {
                 problems.add(notReady(found.workload()));
             }
         }
@@ -178,9 +180,12 @@ public final class WorkloadRules {
     }
 
     /** The applications module reports every Helm release, with the cause, so its problems are not the cluster's. */
-    private static boolean isApplication(HasMetadata workload) {
-        return workload.getMetadata().getAnnotations().containsKey(HELM_RELEASE)
-                && !workload.getMetadata().getNamespace().equals(SYSTEM);
+    private boolean isApplication(HasMetadata workload) {
+        Map<String, String> annotations = workload.getMetadata().getAnnotations();
+        Map<String, String> ofRevision = Map.of("owner", "helm", "name", annotations.getOrDefault(HELM_RELEASE, ""));
+        return !workload.getMetadata().getNamespace().equals(SYSTEM)
+                && state.secrets().in(annotations.getOrDefault(HELM_NAMESPACE, "")).stream()
+                        .anyMatch(secret -> KubernetesObjects.hasLabels(secret, ofRevision));
     }
 
     private static Reason notReady(Workload workload) {

@@ -1,5 +1,7 @@
 package org.bowline.driver.kubernetes.status;
 
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -82,12 +84,20 @@ class WorkloadRulesTest {
     }
 
     @Test
-    void aFailingApplicationIsNotAProblemOfTheCluster() {
+    void aFailingApplicationIsNotAProblemOfTheClusterWhileItsReleaseExists() {
         web.getMetadata().getAnnotations().put("meta.helm.sh/release-name", "shop");
-        assertThat(problems(web)).isEmpty();
+        web.getMetadata().getAnnotations().put("meta.helm.sh/release-namespace", "shop");
+        Secret revision = new Secret();
+        revision.setMetadata(new ObjectMeta());
+        revision.getMetadata().setNamespace("shop");
+        revision.getMetadata().setName("sh.helm.release.v1.shop.v1");
+        revision.getMetadata().setLabels(Map.of("owner", "helm", "name", "shop"));
+
+        assertThat(problems(web, revision)).isEmpty();
+        assertThat(problems(web)).hasSize(1);
 
         web.getMetadata().setNamespace("kube-system");
-        assertThat(problems(web)).hasSize(1);
+        assertThat(problems(web, revision)).hasSize(1);
     }
 
     @Test
