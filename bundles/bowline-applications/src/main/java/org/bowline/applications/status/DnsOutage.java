@@ -64,11 +64,11 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
                                 !NAMESPACE.equals(pod.getMetadata().getNamespace()) && Readiness.isPodReady(pod));
     }
 
-    /** Returns when the node last became ready or unready, or else when it was registered. */
+    /** Returns since when the node has been ready, or else when it was registered. */
     private static Instant lastChange(io.fabric8.kubernetes.api.model.Node node) {
         return Instant.parse(Stream.ofNullable(node.getStatus())
                 .flatMap(status -> status.getConditions().stream())
-                .filter(condition -> "Ready".equals(condition.getType()))
+                .filter(condition -> "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()))
                 .flatMap(condition -> Stream.ofNullable(condition.getLastTransitionTime()))
                 .findFirst()
                 .orElse(node.getMetadata().getCreationTimestamp()));

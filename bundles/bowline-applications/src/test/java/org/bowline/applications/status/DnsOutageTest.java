@@ -92,6 +92,9 @@ class DnsOutageTest {
 
         assertThat(finding(Duration.ofMinutes(61))).isEmpty();
         assertThat(finding(Duration.ofMinutes(66))).isPresent();
+
+        nodeStatus = nodeStatus.replace("True", "False");
+        assertThat(finding(Duration.ofMinutes(61))).isPresent();
     }
 
     private ApplicationStatus status() {
