@@ -63,7 +63,7 @@ function Volumes({ application }: Props) {
               {(status || stale) && (
                 <Chip tone={calmed(application, tone)} text={state[0].toUpperCase() + state.slice(1)} />
               )}
-              {tone === 'calm' && row?.note && !stale && <span class="hint">{sentence(row.note)}</span>}
+              {row?.note && !stale && <span class="hint">{sentence(row.note)}</span>}
             </p>
           );
         })}
