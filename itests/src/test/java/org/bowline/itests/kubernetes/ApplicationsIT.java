@@ -103,7 +103,7 @@ class ApplicationsIT extends ApplicationScenario {
         assertThat(shell(0, "app:logs guestbook --search listening"))
                 .contains("[guestbook-web-", "[guestbook-database-0/");
         assertThat(shell(0, "app:logs guestbook --failure")).contains("Fatal: cannot read");
-        assertThat(shell(0, "app:list")).contains("https://guestbook.site.internal/");
+        assertThat(shell(0, "app:list")).contains("http://" + site.virtualIp() + "/");
         assertThat(rest().get("/graphs/applications/guestbook").path("id").asText())
                 .isEqualTo("guestbook@guestbook");
     }
