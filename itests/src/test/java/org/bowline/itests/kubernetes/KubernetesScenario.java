@@ -125,7 +125,8 @@ abstract class KubernetesScenario {
             assertThat(status.findValuesAsText("condition")).hasSize(nodes).containsOnly("Ready");
             assertThat(status.path("workloads"))
                     .as("the health ignores the workloads of applications")
-                    .allMatch(one -> one.path("ready").asInt() >= one.path("desired").asInt());
+                    .allMatch(one ->
+                            one.path("ready").asInt() >= one.path("desired").asInt());
         });
     }
 

@@ -1,7 +1,5 @@
 package org.bowline.driver.kubernetes.status;
 
-import io.fabric8.kubernetes.api.model.Secret;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -12,10 +10,12 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.Reason;
 import org.bowline.driver.kubernetes.model.TestObjects;
 import org.bowline.kubernetes.client.api.ClusterState;
