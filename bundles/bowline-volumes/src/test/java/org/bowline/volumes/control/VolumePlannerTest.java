@@ -347,7 +347,7 @@ class VolumePlannerTest {
 
         assertThat(restore("shop", "", "").plan().warnings())
                 .asString()
-                .contains("replaced: database")
+                .contains("are ready: database")
                 .doesNotContain("9m");
         assertThat(restore("shop", "9m", "").plan().warnings()).asString().contains("not verified", "edge-b");
     }
