@@ -271,8 +271,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                         "site-backup",
                         new Reason(
                                 problem,
-                                "Check that the host is a running control-plane node, that the disk is mounted and has space,"
-                                        + " and that volume:list shows no problem."),
+                                "The backup is retried automatically. If it keeps failing, check its host and disk, and the"
+                                        + " Volumes page."),
                         "/backups",
                         false,
                         true))
