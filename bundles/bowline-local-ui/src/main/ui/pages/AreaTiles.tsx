@@ -1,4 +1,5 @@
 import type { AreaSummary } from 'rest';
+import { withLocalTimes } from '../format';
 import { Chip, type Tone } from '../parts/Chip';
 import type { IconName } from '../parts/Icon';
 import { Link } from '../parts/Link';
@@ -35,8 +36,8 @@ export function AreaTiles({ areas, stale }: { areas: AreaSummary[]; stale: boole
             </h2>
             <p class="figure">{figure}</p>
             <Chip tone={tone} icon={icon} text={stale ? 'Unknown' : label} />
-            <p class="hint" title={detail}>
-              {detail}
+            <p class="hint" title={withLocalTimes(detail)}>
+              {withLocalTimes(detail)}
             </p>
           </section>
         );

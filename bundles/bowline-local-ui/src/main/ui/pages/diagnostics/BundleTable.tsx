@@ -100,7 +100,7 @@ function Components({ bundle }: { bundle: BundleRow }) {
         <Disclose
           open={open}
           onToggle={setOpen}
-          label={`All components of ${bundle.symbolicName}`}
+          label={`${open ? 'Hide' : 'Show'} all components of ${bundle.symbolicName}`}
         >
           {open ? 'Hide' : 'Show'}
         </Disclose>

@@ -166,7 +166,7 @@ class UpdatesIT {
         a.menu("Diagnostics");
         a.pick("Host", "beta");
         a.seeRow("org.bowline.local.ui", "0.1.1", "active", "3 components");
-        a.press("All components of org.bowline.local.ui");
+        a.press("Show all components of org.bowline.local.ui");
         a.seeRow("org.bowline.local.ui", "UiServlet", "UiContext");
         a.look("diagnostics-components");
         a.lookNarrow("diagnostics-components");

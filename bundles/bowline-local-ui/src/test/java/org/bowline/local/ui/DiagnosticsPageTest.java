@@ -109,7 +109,7 @@ class DiagnosticsPageTest extends PageTest {
         browser.see("org.apache.felix.framework", "Either an OSGi fragment");
         browser.type("Name contains", "EventHub");
         browser.seeNo("org.apache.felix.framework");
-        browser.press("All components of org.bowline.rest");
+        browser.press("Show all components of org.bowline.rest");
         browser.see("EventHub active");
     }
 
