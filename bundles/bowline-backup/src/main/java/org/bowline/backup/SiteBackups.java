@@ -271,8 +271,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                         "site-backup",
                         new Reason(
                                 problem,
-                                "The backup is retried automatically. If it keeps failing, check its host and disk, and the"
-                                        + " Volumes page."),
+                                "A failed backup is retried within an hour, and an incomplete one at its next scheduled time."
+                                        + " Check its host and disk, and the Volumes page."),
                         "/backups",
                         false,
                         true))
