@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,12 +64,6 @@ abstract class LauncherFixture {
             while :; do sleep 5 9>&- & wait $!; done
             """;
 
-    /**
-     * Prevents a process from starting while a script is being written. Otherwise, the child would briefly inherit
-     * another test's open script, and Linux refuses to execute a file that is open for writing.
-     */
-    private static final Object SCRIPT_LOCK = new Object();
-
     @TempDir
     Path folder;
 
@@ -80,10 +73,7 @@ abstract class LauncherFixture {
     void createInstallation() throws IOException {
         createInstallation(folder.resolve("home"));
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
-        synchronized (SCRIPT_LOCK) {
-            Files.writeString(java, JAVA);
-        }
-        executable(java);
+        installScript(Files.writeString(folder.resolve("java.sh"), JAVA), java);
         scriptJvm();
     }
 
@@ -93,16 +83,17 @@ abstract class LauncherFixture {
         Files.createDirectories(home.resolve("etc"));
         Files.writeString(home.resolve("etc/bowline.yaml.dist"), "name: test\n");
         for (String script : List.of("bowline-agent", "bowline-jvm")) {
-            Path copy = home.resolve("bin").resolve(script);
-            synchronized (SCRIPT_LOCK) {
-                Files.copy(SCRIPTS.resolve(script), copy);
-            }
-            executable(copy);
+            installScript(SCRIPTS.resolve(script), home.resolve("bin").resolve(script));
         }
     }
 
-    private static void executable(Path file) throws IOException {
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    /**
+     * Lets another process write the script. Linux refuses to execute a file that is open for writing, and any process
+     * that a concurrent test starts briefly inherits the open files of this JVM.
+     */
+    private static void installScript(Path source, Path target) throws IOException {
+        Process install = new ProcessBuilder("install", "-m", "700", source.toString(), target.toString()).start();
+        assertThat(install.onExit().join().exitValue()).isZero();
     }
 
     @AfterEach
@@ -131,15 +122,9 @@ abstract class LauncherFixture {
         builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("output").toFile()));
-        Process launcher = start(builder);
+        Process launcher = builder.start();
         launchers.add(launcher);
         return launcher;
-    }
-
-    static Process start(ProcessBuilder builder) throws IOException {
-        synchronized (SCRIPT_LOCK) {
-            return builder.start();
-        }
     }
 
     /** Sets the behaviour of the fake JVM for subsequent runs, one step per run. */
@@ -158,7 +143,10 @@ abstract class LauncherFixture {
     }
 
     final void awaitStarts(int count) {
-        await().atMost(TIMEOUT).until(() -> lines("starts").size() == count);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(lines("starts"))
+                        .as("the launcher printed %s", lines("output"))
+                        .hasSize(count));
     }
 
     final List<String> lines(String file) throws IOException {

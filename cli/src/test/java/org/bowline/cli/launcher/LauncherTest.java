@@ -53,7 +53,7 @@ class LauncherTest extends LauncherFixture {
         Process launcher = launch();
         awaitStarts(1);
 
-        assertThat(exitCode(start(new ProcessBuilder("sh", "-c", "kill -USR1 " + launcher.pid()))))
+        assertThat(exitCode(new ProcessBuilder("sh", "-c", "kill -USR1 " + launcher.pid()).start()))
                 .isZero();
         awaitStarts(2);
         stop(launcher);
@@ -204,7 +204,8 @@ class LauncherTest extends LauncherFixture {
         awaitStarts(1);
         ProcessHandle jvm = jvm();
 
-        start(new ProcessBuilder("kill", "-" + signal, Long.toString(launcher.pid())))
+        new ProcessBuilder("kill", "-" + signal, Long.toString(launcher.pid()))
+                .start()
                 .waitFor();
 
         assertThat(exitCode(launcher)).isEqualTo(143);

@@ -312,6 +312,6 @@ class LauncherTrialTest extends LauncherFixture {
         String lock = folder.resolve("base/run/agent.lock").toString();
         await().atMost(TIMEOUT)
                 .until(() ->
-                        start(new ProcessBuilder("flock", "-n", lock, "true")).waitFor() == 0);
+                        new ProcessBuilder("flock", "-n", lock, "true").start().waitFor() == 0);
     }
 }
