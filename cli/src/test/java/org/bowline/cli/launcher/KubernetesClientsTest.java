@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.bowline.cli.ExitCode;
@@ -33,8 +32,7 @@ class KubernetesClientsTest {
     private void script(String path, String body) throws IOException {
         Path file = base.resolve(path);
         Files.createDirectories(file.getParent());
-        Files.writeString(file, "#!/bin/sh\n" + body + "\n");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+        LauncherFixture.installScript(Files.writeString(base.resolve("source"), "#!/bin/sh\n" + body + "\n"), file);
     }
 
     private int bowline(String baseVariable, String... arguments) throws Exception {

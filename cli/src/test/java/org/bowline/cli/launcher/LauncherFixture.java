@@ -91,7 +91,7 @@ abstract class LauncherFixture {
      * Lets another process write the script. Linux refuses to execute a file that is open for writing, and any process
      * that a concurrent test starts briefly inherits the open files of this JVM.
      */
-    private static void installScript(Path source, Path target) throws IOException {
+    static void installScript(Path source, Path target) throws IOException {
         Process install = new ProcessBuilder("install", "-m", "700", source.toString(), target.toString()).start();
         assertThat(install.onExit().join().exitValue()).isZero();
     }
