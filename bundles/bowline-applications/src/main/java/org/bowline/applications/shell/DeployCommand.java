@@ -96,8 +96,7 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
             }
             String path = parts[0];
             String text = parts[1];
-            // A switch with a null default, such as automountServiceAccountToken, is listed by its name alone.
-            if (secrets.contains(pointer(path)) && !text.matches("null|true|false")) {
+            if (secrets.contains(pointer(path)) && !text.equals("null")) {
                 throw new UsageException(path
                         + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
             }

@@ -43,7 +43,7 @@ public final class Values {
     public static final Values NONE = new Values(Json.MAPPER.createObjectNode(), Set.of());
 
     private static final Pattern SECRET_NAME = Pattern.compile(
-            "(?i)(?!existing|use(?!r)|create|.*pull).*(passw(or)?d|pass|passphrase|pwd|secret|token|credential|cookie|(api|access|secret|private|licen[sc]e|encryption|signing)[_.-]?key|^key|tls\\.key)s?");
+            "(?i)(?!existing|use(?!r)|create|automount|.*pull).*(passw(or)?d|pass|passphrase|pwd|secret|token|credential|cookie|(api|access|secret|private|licen[sc]e|encryption|signing)[_.-]?key|^key|tls\\.key)s?");
     private static final Pattern SECRET_TEXT = Pattern.compile("PRIVATE KEY-----|://[^/\\s:@]*+:[^/\\s@]++@");
     private static final Set<String> SELECTORS = Set.of(
             "tolerations",

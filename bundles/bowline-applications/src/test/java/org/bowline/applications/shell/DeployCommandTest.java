@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DeployCommandTest {
     private static Map<String, JsonNode> set(String... assignments) throws IOException, UsageException {
         try (MemoryBudget budget = MemoryBudget.open("The values")) {
-            return DeployCommand.assignedValues(List.of(assignments), List.of("/db/password", "/mountToken"), budget);
+            return DeployCommand.assignedValues(List.of(assignments), List.of("/db/password"), budget);
         }
     }
 
@@ -25,16 +25,12 @@ class DeployCommandTest {
     }
 
     @Test
-    void aSwitchCanBeSetAlthoughItIsNamedLikeASecret() throws Exception {
-        assertThat(set("mountToken=false")).hasToString("{/mountToken=false}");
-    }
-
-    @Test
     void everyAssignmentIsChecked() {
         assertThatThrownBy(() -> set("replicas=1", "db.password=hunter22"))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("db.password")
                 .hasMessageNotContaining("hunter22");
+        assertThatThrownBy(() -> set("db.password=true")).isInstanceOf(UsageException.class);
         assertThatThrownBy(() -> set("replicas=1", "tag")).isInstanceOf(UsageException.class);
     }
 }
