@@ -1,5 +1,6 @@
 package org.bowline.applications.helm;
 
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -60,8 +61,8 @@ public record ChartSecret(String name, String type, Map<String, String> data, Se
                 .withNamespace(release.namespace())
                 .withName(name)
                 .addToLabels(Ownership.MANAGER, "Helm")
-                .addToAnnotations(Ownership.RELEASE, release.name())
-                .addToAnnotations(Ownership.NAMESPACE, release.namespace())
+                .addToAnnotations(HelmAnnotations.RELEASE_NAME, release.name())
+                .addToAnnotations(HelmAnnotations.RELEASE_NAMESPACE, release.namespace())
                 .endMetadata()
                 .withType(type)
                 .addToData(data)

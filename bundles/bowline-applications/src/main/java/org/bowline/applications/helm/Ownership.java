@@ -1,13 +1,12 @@
 package org.bowline.applications.helm;
 
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.bowline.applications.model.ReleaseName;
 
 /** The label and the annotations by which Helm recognises an object of a release. A missing one is empty. */
 public record Ownership(String manager, String release, String namespace) {
     public static final String MANAGER = "app.kubernetes.io/managed-by";
-    public static final String RELEASE = "meta.helm.sh/release-name";
-    public static final String NAMESPACE = "meta.helm.sh/release-namespace";
 
     /** Returns what Helm expects of the release's objects. */
     public static Ownership of(ReleaseName release) {
@@ -18,8 +17,8 @@ public record Ownership(String manager, String release, String namespace) {
         JsonNode annotations = object.at("/metadata/annotations");
         return new Ownership(
                 object.at("/metadata/labels").path(MANAGER).asText(),
-                annotations.path(RELEASE).asText(),
-                annotations.path(NAMESPACE).asText());
+                annotations.path(HelmAnnotations.RELEASE_NAME).asText(),
+                annotations.path(HelmAnnotations.RELEASE_NAMESPACE).asText());
     }
 
     /** Returns whether the object belongs to another release than the given one. */
@@ -30,6 +29,6 @@ public record Ownership(String manager, String release, String namespace) {
     /** Returns the label and the annotations, as part of a sentence. */
     public String describe() {
         return "the label %s=%s and the annotations %s=%s and %s=%s"
-                .formatted(MANAGER, manager, RELEASE, release, NAMESPACE, namespace);
+                .formatted(MANAGER, manager, HelmAnnotations.RELEASE_NAME, release, HelmAnnotations.RELEASE_NAMESPACE, namespace);
     }
 }

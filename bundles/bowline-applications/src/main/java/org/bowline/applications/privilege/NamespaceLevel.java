@@ -1,5 +1,6 @@
 package org.bowline.applications.privilege;
 
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -127,8 +128,8 @@ public record NamespaceLevel(KubernetesClient api, ReleaseName release) {
                 .addToLabels(PodSecurity.ENFORCE, PodSecurity.BASELINE);
         if (declared) {
             metadata.addToLabels(Ownership.MANAGER, "Helm")
-                    .addToAnnotations(Ownership.RELEASE, release.name())
-                    .addToAnnotations(Ownership.NAMESPACE, release.namespace());
+                    .addToAnnotations(HelmAnnotations.RELEASE_NAME, release.name())
+                    .addToAnnotations(HelmAnnotations.RELEASE_NAMESPACE, release.namespace());
         }
         Namespace namespace =
                 new NamespaceBuilder().withMetadata(metadata.build()).build();

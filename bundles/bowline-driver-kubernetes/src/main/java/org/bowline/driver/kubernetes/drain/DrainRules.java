@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.drain;
 
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -27,7 +28,6 @@ import org.bowline.kubernetes.client.api.ClusterState;
 
 /** Decides which pods leave a node, and what that means for their workloads. All methods are pure functions. */
 record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
-    private static final String RELEASE = "meta.helm.sh/release-name";
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(30); // between nodes
     private static final Duration STUCK = Duration.ofMinutes(1); // after the end of a pod's grace period
 
@@ -163,7 +163,7 @@ record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {
     /** Returns a name such as {@code shop (StatefulSet shop/db)}. */
     private static String name(HasMetadata object) {
         String own = object.getKind() + " " + KubernetesObjects.fullName(object);
-        String release = object.getMetadata().getAnnotations().get(RELEASE);
+        String release = object.getMetadata().getAnnotations().get(HelmAnnotations.RELEASE_NAME);
         return release == null ? own : release + " (" + own + ")";
     }
 

@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.status;
 
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 /** Derives the state of the workloads and of their Services. */
 public final class WorkloadRules {
     private static final String SYSTEM = "kube-system";
-    private static final String HELM_RELEASE = "meta.helm.sh/release-name";
-    private static final String HELM_NAMESPACE = "meta.helm.sh/release-namespace";
     private static final Duration STARTUP = Duration.ofMinutes(5); // Helm's default timeout
     private static final Set<String> NORMAL_WAITS = Set.of("ContainerCreating", "PodInitializing");
 
@@ -182,9 +181,9 @@ public final class WorkloadRules {
     /** The applications module reports every Helm release, with the cause, so its problems are not the cluster's. */
     private boolean isApplication(HasMetadata workload) {
         Map<String, String> annotations = workload.getMetadata().getAnnotations();
-        Map<String, String> ofRevision = Map.of("owner", "helm", "name", annotations.getOrDefault(HELM_RELEASE, ""));
+        Map<String, String> ofRevision = Map.of("owner", "helm", "name", annotations.getOrDefault(HelmAnnotations.RELEASE_NAME, ""));
         return !workload.getMetadata().getNamespace().equals(SYSTEM)
-                && state.secrets().in(annotations.getOrDefault(HELM_NAMESPACE, "")).stream()
+                && state.secrets().in(annotations.getOrDefault(HelmAnnotations.RELEASE_NAMESPACE, "")).stream()
                         .anyMatch(secret -> KubernetesObjects.hasLabels(secret, ofRevision));
     }
 
