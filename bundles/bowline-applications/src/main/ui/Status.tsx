@@ -35,17 +35,16 @@ const isWeb = (url: string) => /^https?:\/\//.test(url);
 
 const needsDns = (url: string) => isWeb(url) && !/^https?:\/\/[\d.]+(:|\/|$)/.test(url);
 
-/** Only web addresses become links, because a chart can influence the URL. Those that work without DNS are first. */
+/** Only web addresses become links, because a chart can influence the URL. */
 export function Links({ application }: { application: Application }) {
   const link = (url: string) => (
     <a href={url} target="_blank" rel="noreferrer">
       {url}
     </a>
   );
-  const links = application.links.slice().sort((a, b) => Number(needsDns(a.url)) - Number(needsDns(b.url)));
   return (
     <>
-      {links.map(({ service, url }) => (
+      {application.links.map(({ service, url }) => (
         <p>
           {isWeb(url) && application.health !== 'stopped' ? link(url) : <code>{url}</code>}{' '}
           {!isWeb(url) && <span class="hint">{service}</span>}

@@ -1,5 +1,6 @@
 package org.bowline.applications.model;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.bowline.spi.monitoring.SharedCause;
  * @param operation the id of the running operation under {@code /operations}; empty if there is none
  * @param activity a description of that operation, such as "Upgrading to 1.2.0", or of one that replaces its volumes
  * @param lastFailure why the most recent operation failed; empty if it succeeded
- * @param links the URLs of the application's Ingresses, and then of its Services
+ * @param links the URLs of the application's Ingresses and Services. Those that work without DNS are first
  */
 public record ApplicationStatus(
         String id,
@@ -151,7 +152,15 @@ public record ApplicationStatus(
      * @param service the Service's name and port, such as {@code web:80}
      * @param url a web address, or only {@code ADDRESS:PORT} if the port is not known to serve HTTP
      */
-    public record Link(String service, String url) {}
+    public record Link(String service, String url) {
+        private static final Pattern HOST_NAME = Pattern.compile("https?://(?![\\d.]+(:|/|$)).*");
+
+        /** Returns whether the URL has a host name rather than an IP address. */
+        @JsonIgnore
+        public boolean needsDns() {
+            return HOST_NAME.matcher(url).matches();
+        }
+    }
 
     /**
      * A Deployment, a StatefulSet, a DaemonSet, or another object that owns long-running pods.

@@ -27,9 +27,7 @@ public record PublishedIngress(Ingress ingress, ClusterState cluster) {
                 .toList();
     }
 
-    /**
-     * Returns a link for each rule. If the application also opens at the address, which needs no DNS, that is first.
-     */
+    /** Returns a link for each rule, and one for the address if the application also opens there. */
     List<Link> links() {
         Stream<Ingress> copies = cluster.ingresses().in(ingress.getMetadata().getNamespace()).stream()
                 .filter(other -> Traefik.isGenerated(other) && other.hasOwnerReferenceFor(ingress));

@@ -1,5 +1,6 @@
 package org.bowline.applications.status;
 
+import org.bowline.applications.model.ApplicationStatus.Link;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -120,13 +121,18 @@ record StatusBuilder(
                 task == null ? "" : task.request().id(),
                 task == null ? interruption.orElse("") : task.activity(),
                 application.lastFailure(),
-                Stream.concat(
-                                ingresses.stream().flatMap(one -> one.links().stream()),
-                                services.stream().flatMap(one -> one.links(cluster.nodes()).stream()))
-                        .toList(),
+                links(ingresses, services),
                 workloads,
                 pods.stream().map(PodState::view).toList(),
                 volumes());
+    }
+
+    private List<Link> links(List<PublishedIngress> ingresses, List<PublishedService> services) {
+        return Stream.concat(
+                        ingresses.stream().flatMap(one -> one.links().stream()),
+                        services.stream().flatMap(one -> one.links(cluster.nodes()).stream()))
+                .sorted(Comparator.comparing(Link::needsDns))
+                .toList();
     }
 
     /** Returns the failed network checks that affect the application's pods or its published Services. */

@@ -1,5 +1,6 @@
 package org.bowline.applications.status;
 
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Service;
@@ -32,8 +33,11 @@ class PublishedIngressTest {
                 spec: {rules: [{http: {paths: [{path: /}]}}]}""");
 
         assertThat(new PublishedIngress(ingress, ClusterState.of(traefik, copy)).links())
-                .extracting(Link::url)
-                .containsExactly("http://192.0.2.100/", "https://shop.site.internal/", "http://shop.example.com/");
+                .extracting(Link::url, Link::needsDns)
+                .containsExactly(
+                        tuple("http://192.0.2.100/", false),
+                        tuple("https://shop.site.internal/", true),
+                        tuple("http://shop.example.com/", true));
     }
 
     @Test
