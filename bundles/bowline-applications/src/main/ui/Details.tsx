@@ -8,9 +8,8 @@ import {
   usePolled,
   useQuery,
   type ComponentChildren,
-  type Items,
 } from 'bowline';
-import type { HistoryEntry, Operation } from 'rest';
+import type { Operation } from 'rest';
 import { isInstalled, pagePath, restPath, whyBlocked, type Props } from './context';
 import { ConfigureDialog, DeployDialog } from './Deploy';
 import { Events, History } from './History';
@@ -48,7 +47,7 @@ export function Details({ page, application, notices }: Props & { notices: Compo
             <strong>The last operation failed</strong>
             <p style={{ whiteSpace: 'pre-wrap', marginBottom: '8px' }}>{sentence(lastFailure)}</p>
             <div class="app-row">
-              <RollBackFailure {...props} />
+              {application.unreverted && <RollBackFailure {...props} />}
               <FailureLogButton {...props} text="Show the saved log" />
             </div>
           </Notice>
@@ -66,11 +65,8 @@ export function Details({ page, application, notices }: Props & { notices: Compo
   );
 }
 
-/** The installed revision can be restored only after a failed change that was not rolled back. */
 function RollBackFailure({ page, application }: Props) {
   const { revision, version } = application;
-  const [history] = usePolled<Items<HistoryEntry>>(`${restPath(application)}/history`);
-  if (!history?.items.some((entry) => entry.restorable && entry.revision === revision)) return null;
   const open = () => page.open(<RollbackDialog {...{ page, application, revision }} />);
   return (
     <Button kind="primary" icon="undo" reason={whyBlocked(page, application)} onClick={open}>
@@ -82,6 +78,7 @@ function RollBackFailure({ page, application }: Props) {
 function Actions(props: Props) {
   const { page, application } = props;
   const reason = whyBlocked(page, application);
+  const incomplete = application.unreverted ? 'The last change failed. Roll back, configure or upgrade instead.' : null;
   const stopped = application.health === 'stopped';
   const partlyStopped = application.workloads.some((one) => one.stopped);
   const source = page.packages.find((one) => one.name === application.chart);
@@ -90,11 +87,11 @@ function Actions(props: Props) {
   return (
     <>
       {partlyStopped ? (
-        <Button kind="primary" icon="play" reason={reason} onClick={open('start')}>
+        <Button kind={incomplete ? 'plain' : 'primary'} icon="play" reason={reason ?? incomplete} onClick={open('start')}>
           Start
         </Button>
       ) : (
-        <Button icon="sync" reason={reason} onClick={open('restart')}>
+        <Button icon="sync" reason={reason ?? incomplete} onClick={open('restart')}>
           Restart
         </Button>
       )}

@@ -25,6 +25,8 @@ import org.bowline.spi.monitoring.SharedCause;
  * @param operation the id of the running operation under {@code /operations}; empty if there is none
  * @param activity a description of that operation, such as "Upgrading to 1.2.0", or of one that replaces its volumes
  * @param lastFailure why the most recent operation failed; empty if it succeeded
+ * @param unreverted whether a change has failed and was not rolled back. The application then cannot be started or
+ *     restarted until another change succeeds
  * @param links the URLs of the application's Ingresses and Services. Those that work without DNS are first
  */
 public record ApplicationStatus(
@@ -44,6 +46,7 @@ public record ApplicationStatus(
         String operation,
         String activity,
         String lastFailure,
+        boolean unreverted,
         List<Link> links,
         List<Workload> workloads,
         List<Pod> pods,
@@ -88,6 +91,7 @@ public record ApplicationStatus(
                 operation,
                 activity,
                 lastFailure,
+                unreverted,
                 links,
                 workloads,
                 pods,
@@ -118,6 +122,7 @@ public record ApplicationStatus(
                 operation,
                 activity,
                 lastFailure,
+                unreverted,
                 links,
                 List.of(),
                 List.of(),

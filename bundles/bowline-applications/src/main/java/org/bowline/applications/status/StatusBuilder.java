@@ -121,6 +121,7 @@ record StatusBuilder(
                 task == null ? "" : task.request().id(),
                 task == null ? interruption.orElse("") : task.activity(),
                 application.lastFailure(),
+                application.isUnreverted(newest.number()),
                 links(ingresses, services),
                 workloads,
                 pods.stream().map(PodState::view).toList(),

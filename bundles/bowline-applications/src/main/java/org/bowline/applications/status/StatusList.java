@@ -139,6 +139,7 @@ record StatusList(String clusterId, Map<ReleaseName, Task> tasks, List<Applicati
                 task == null ? "" : task.request().id(),
                 task == null ? "" : task.activity(),
                 application.lastFailure(),
+                false,
                 List.of(),
                 List.of(),
                 List.of(),

@@ -33,6 +33,7 @@ class ApplicationSummaryTest {
                 "",
                 activity,
                 "",
+                false,
                 List.of(),
                 List.of(),
                 List.of(),
