@@ -43,6 +43,8 @@ final class PlanBuilder {
     /** The volumes, warnings and refusals, which are collected before the version and thus the title are known. */
     private final Plan.Builder findings = Plan.titled("Findings").section("Volumes");
 
+    private boolean stopped;
+
     /** Starts a plan that replaces the given revision, which is {@link Revision#NONE} if nothing is installed. */
     PlanBuilder(Action action, ReleaseState state, Revision from) {
         this.action = action;
@@ -81,6 +83,12 @@ final class PlanBuilder {
     /** See {@link Plan.Builder#basedOn}. */
     void basedOn(String value) {
         findings.basedOn(value);
+    }
+
+    /** Records that the application is stopped, and starts with the change. */
+    void markStopped() {
+        stopped = true;
+        basedOn("stopped");
     }
 
     Set<String> installedClaims() {
@@ -226,7 +234,12 @@ final class PlanBuilder {
         plan.section("Images");
         imageChanges(from.rendered().images(), to.images()).forEach(one -> plan.change(one.name(), one.describe()));
         new TreeSet<>(to.images()).forEach(plan::basedOn); // with their full digests
-        listRestarts(plan, to);
+        if (stopped) {
+            plan.section("Starts");
+            to.workloads().forEach(one -> plan.change("", one.kind() + " " + name(one)));
+        } else {
+            listRestarts(plan, to);
+        }
         compareObjects(plan, to);
         return plan.build();
     }

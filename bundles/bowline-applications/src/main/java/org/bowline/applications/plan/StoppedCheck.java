@@ -20,7 +20,7 @@ final class StoppedCheck {
      */
     static void check(PlanBuilder plan, PodRollout installed, Rendered to) {
         String name = plan.release().name();
-        plan.basedOn("stopped");
+        plan.markStopped();
         plan.warn(
                 name
                         + " is stopped, and starts with this change. If the change fails, it is stopped again and not rolled back");
