@@ -120,13 +120,18 @@ function readiness(workload: Workload, hasProblems: boolean): Tone {
   return isDown(workload) ? 'bad' : workload.ready < workload.desired ? 'warn' : 'good';
 }
 
+function podCount({ ready, desired }: Workload) {
+  if (desired > 0) return `${Math.min(ready, desired)} of ${desired} ready`;
+  return ready > 0 ? 'Stopping' : 'None';
+}
+
 function Workloads({ status: { workloads, problems }, shade }: { status: Status; shade: Shade }) {
   const row = (one: Workload) => (
     <tr key={`${one.kind} ${one.name}`}>
       <th scope="row">{one.name}</th>
       <td data-label="Kind">{one.kind}</td>
       <td data-label="Pods">
-        <Chip tone={shade(readiness(one, problems.length > 0))} text={`${one.ready} of ${one.desired} ready`} />
+        <Chip tone={shade(readiness(one, problems.length > 0))} text={podCount(one)} />
       </td>
     </tr>
   );
