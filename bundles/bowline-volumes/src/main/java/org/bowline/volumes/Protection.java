@@ -1,5 +1,7 @@
 package org.bowline.volumes;
 
+import org.jspecify.annotations.Nullable;
+import org.bowline.volumes.state.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -45,20 +47,31 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         }
     }
 
-    VolumeStatus status(String activity) {
+    /** @param job the job that is running in the volume's namespace, or null */
+    VolumeStatus status(@Nullable Job job) {
         Verdict verdict = switch (volume.use()) {
-            case BOUND -> unavailability().orElseGet(() -> checkKey(blameLostNode(protection())));
+            case BOUND ->
+                switching(job).or(this::unavailability).orElseGet(() -> checkKey(blameLostNode(protection())));
             case UNUSED -> unavailability().orElseGet(this::unused);
             case REPLACED -> Verdict.expected(State.REPLACED, describeReplaced());
             case UNRECORDED -> unrecorded();
         };
-        return status(verdict, newest(), activity);
+        return status(verdict, newest(), job == null ? "" : job.activity());
+    }
+
+    /** A restore, a move or a reset makes the new volume current just before it binds the claim to it. */
+    private Optional<Verdict> switching(@Nullable Job job) {
+        boolean expected = volume.fault() == VolumeIndex.Fault.MISBOUND
+                && job != null
+                && job.type() != Job.Type.REBIND
+                && job.claims().contains(volume.source().claim());
+        return expected ? Optional.of(Verdict.expected(State.UNAVAILABLE, job.activity())) : Optional.empty();
     }
 
     /** Returns the status while the Kubernetes API cannot confirm which claims exist. */
     VolumeStatus unconfirmed(Reason cause) {
         if (!volume.isCurrent()) {
-            return status("");
+            return status(null);
         }
         String detail = "The protection of the volume " + volume.source().claim() + " is unknown. " + cause.detail();
         return status(

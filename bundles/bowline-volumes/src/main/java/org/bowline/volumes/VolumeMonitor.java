@@ -1,5 +1,8 @@
 package org.bowline.volumes;
 
+import java.util.stream.Collectors;
+import org.bowline.base.operation.Run;
+import org.bowline.volumes.state.Job;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +49,6 @@ import org.slf4j.LoggerFactory;
 public final class VolumeMonitor implements SiteCheck, MetricSource {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeMonitor.class);
     private static final Duration REUSE = Duration.ofSeconds(30); // copies become too old without any event
-    static final Set<State> NOT_IN_USE = Set.of(State.UNUSED, State.REPLACED, State.UNRECORDED);
 
     private final KubernetesAccess kubernetes;
     private final Group group;
@@ -124,11 +126,11 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
     }
 
     private List<VolumeStatus> assess(ClusterVolumes cluster) {
-        return list(cluster, one -> one.status(activity(one.volume().source().namespace())));
+        return list(cluster, one -> one.status(jobIn(one.volume().source().namespace())));
     }
 
-    private String activity(String namespace) {
-        return jobs.running(namespace).map(run -> run.state().activity()).orElse("");
+    private @Nullable Job jobIn(String namespace) {
+        return jobs.running(namespace).map(Run::state).orElse(null);
     }
 
     private List<VolumeStatus> unconfirmed(IOException cause) throws RefusedException {
@@ -214,34 +216,23 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
     @Override
     public Optional<AreaSummary> summary() {
         try {
-            return Optional.of(ProtectionSummary.of(forSummary(volumes().items())));
+            return Optional.of(ProtectionSummary.of(volumes().items(), claimsOfRunningJobs()));
         } catch (RefusedException e) {
             return Optional.of(AreaSummary.unknown(AreaSummary.Area.DATA_PROTECTION, e.detail()));
         }
     }
 
-    /** Returns the volumes in use, and the previous volume of each claim that a restore has left without one so far. */
-    static List<VolumeStatus> forSummary(List<VolumeStatus> volumes) {
-        List<VolumeStatus> result = new ArrayList<>();
-        Set<String> claims = new HashSet<>();
-        for (VolumeStatus volume : volumes) {
-            if (!NOT_IN_USE.contains(volume.state())) {
-                result.add(volume);
-                claims.add(volume.claim());
-            }
-        }
-        for (VolumeStatus volume : volumes) {
-            if (!volume.activity().isEmpty() && claims.add(volume.claim())) {
-                result.add(volume);
-            }
-        }
-        return result;
+    private Set<String> claimsOfRunningJobs() {
+        return jobs.all().stream()
+                .filter(run -> !run.finished())
+                .flatMap(run -> run.state().claims().stream())
+                .collect(Collectors.toSet());
     }
 
     @Override
     public void collect(Metrics metrics) {
         space.markStopped(monitored()).stream()
-                .filter(volume -> !NOT_IN_USE.contains(volume.state()))
+                .filter(ProtectionSummary::isInUse)
                 .forEach(volume -> {
                     String[] labels = {"claim", volume.claim()};
                     volume.bytes()

@@ -1,5 +1,6 @@
 package org.bowline.volumes;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -20,12 +21,12 @@ class ProtectionSummaryTest {
     }
 
     private static AreaSummary besideAProtectedOne(VolumeStatus.State state, String note, boolean problem) {
-        return ProtectionSummary.of(List.of(PROTECTED, volume(state, note, problem)));
+        return summaryOf(PROTECTED, volume(state, note, problem));
     }
 
     @Test
     void itIsGreenOnlyIfEveryVolumeIsProtected() {
-        assertThat(ProtectionSummary.of(List.of()).state()).isEqualTo(State.NONE);
+        assertThat(summaryOf().state()).isEqualTo(State.NONE);
         assertThat(besideAProtectedOne(VolumeStatus.State.PROTECTED, "", false).state())
                 .isEqualTo(State.OK);
         assertThat(besideAProtectedOne(VolumeStatus.State.UNPROTECTED, "", true).state())
@@ -38,29 +39,23 @@ class ProtectionSummaryTest {
 
     @Test
     void aClaimThatIsBetweenTwoVolumesIsChangingRatherThanMissing() {
-        VolumeStatus idle = volume(VolumeStatus.State.REPLACED, "", false);
-        VolumeStatus switching = new VolumeStatus(
-                "shop/data",
-                "v0",
-                "edge-2",
-                Optional.empty(),
-                1,
-                VolumeStatus.State.REPLACED,
-                false,
-                "",
-                Optional.empty(),
-                Optional.empty(),
-                "Switching to the new volumes");
+        VolumeStatus replaced = volume(VolumeStatus.State.REPLACED, "", false);
 
-        assertThat(summaryOf(switching, switching))
+        assertThat(ProtectionSummary.of(List.of(replaced, replaced), Set.of("shop/data")))
                 .extracting(AreaSummary::state, AreaSummary::figure)
                 .containsExactly(State.BUSY, "1 volume");
-        assertThat(summaryOf(switching, PROTECTED).state()).isEqualTo(State.OK);
-        assertThat(summaryOf(idle).state()).isEqualTo(State.NONE);
+        assertThat(ProtectionSummary.of(List.of(replaced, PROTECTED), Set.of("shop/data"))
+                        .state())
+                .isEqualTo(State.OK);
+        assertThat(ProtectionSummary.of(List.of(replaced), Set.of("shop/logs")).state())
+                .isEqualTo(State.NONE);
+        assertThat(summaryOf(volume(VolumeStatus.State.UNAVAILABLE, "Switching", false))
+                        .state())
+                .isEqualTo(State.BUSY);
     }
 
     private static AreaSummary summaryOf(VolumeStatus... all) {
-        return ProtectionSummary.of(VolumeMonitor.forSummary(List.of(all)));
+        return ProtectionSummary.of(List.of(all), Set.of());
     }
 
     @Test

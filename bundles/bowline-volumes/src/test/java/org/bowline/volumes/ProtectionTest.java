@@ -1,5 +1,6 @@
 package org.bowline.volumes;
 
+import org.bowline.volumes.state.Job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.volumes.TestCluster.A;
 import static org.bowline.volumes.TestCluster.B;
@@ -33,7 +34,7 @@ class ProtectionTest {
     }
 
     private VolumeStatus status(int volume, String failure) {
-        return new Protection(cluster.view(), cluster.volumes.get(volume), failure, NOW).status("");
+        return new Protection(cluster.view(), cluster.volumes.get(volume), failure, NOW).status(null);
     }
 
     private Reason problem() {
@@ -62,6 +63,19 @@ class ProtectionTest {
                 assertThat(status(0, "").bound()).isEqualTo(use == Use.BOUND);
             }
         }
+    }
+
+    @Test
+    void aClaimOnItsEarlierVolumeIsExpectedOnlyWhileAJobSwitchesIt() {
+        setFault(Use.BOUND, Fault.MISBOUND);
+        Protection protection = new Protection(cluster.view(), cluster.volumes.get(0), "", NOW);
+        List<Job.Item> items = List.of(new Job.Item(null, cluster.data, 0, null));
+        Job restore = Job.replace(Job.Type.RESTORE, "shop", items).in(Job.Phase.SWITCHING);
+
+        assertThat(protection.status(restore).state()).isEqualTo(State.UNAVAILABLE);
+        assertThat(protection.status(restore).problem()).isEmpty();
+        assertThat(protection.status(restore.with(List.of())).problem()).isPresent();
+        assertThat(protection.status(Job.replace(Job.Type.REBIND, "shop", items)).problem()).isPresent();
     }
 
     @Test
