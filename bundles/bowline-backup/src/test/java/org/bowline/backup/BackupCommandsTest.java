@@ -121,7 +121,7 @@ class BackupCommandsTest {
     @Test
     void aRestoreShowsItsPlanAndAsksForConfirmation() throws Exception {
         assertThat(shell.run("backup:restore", "--this-host", file, "--dry-run").out())
-                .contains("edge-9", "The agent restarts")
+                .contains("edge-9", "The agent restarts", "backup keys")
                 .doesNotContain("no content");
         assertThat(shell.run("backup:restore", "--this-host", file).error()).contains("-y");
         assertThat(shell.run("backup:restore", "--this-host", file + "s", "-y").code())
