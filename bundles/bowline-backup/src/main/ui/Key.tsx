@@ -15,7 +15,7 @@ export function useKeySetup(onActive: () => Promise<void>) {
       ? post('/backups/keys/activate', { privateKey: key.privateKey }).then(onActive)
       : post<BackupKey>('/backups/keys').then(setKey),
   );
-  const unconfirmed = key && keyIn(stored) !== key.privateKey ? 'Paste the key that you stored.' : null;
+  const unconfirmed = key && !compact(stored).includes(key.privateKey) ? 'Paste the key that you stored.' : null;
   const button = (
     <Button kind="primary" icon="key" busy={busy} reason={unconfirmed} onClick={advance}>
       {key ? 'Activate key' : 'Create key'}
@@ -45,8 +45,8 @@ export function useKeySetup(onActive: () => Promise<void>) {
   return { button, form };
 }
 
-/** Returns the private key in a pasted key file, whose line breaks a text field has dropped. */
-export const keyIn = (pasted: string) => /AGE-SECRET-KEY-\w+/.exec(pasted)?.[0] ?? pasted.replace(/[^\w-]/g, '');
+/** Makes a pasted key or key file fit into a header. The agent finds the keys in what remains. */
+export const compact = (pasted: string) => pasted.replace(/[^\w-]/g, '');
 
 /** Returns a URL with the key in the format of `backup:key`. */
 const asFile = ({ publicKey, privateKey }: BackupKey) =>

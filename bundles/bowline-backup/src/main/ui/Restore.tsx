@@ -1,6 +1,6 @@
 import { Button, Card, Choice, Field, Notice, PlanConfirm, useRef, useRole, useState } from 'bowline';
 import type { StagedRestore } from 'rest';
-import { keyIn } from './Key';
+import { compact } from './Key';
 
 const HEAD = 1 << 20; // the dry run needs only this many bytes of a backup
 
@@ -58,7 +58,7 @@ function RestoreDialog({ file, onRestored, onClose }: RestoreProps) {
       path={`/backups/${scope}/restore${query}`}
       body={file}
       dryRunBody={file.slice(0, HEAD)}
-      headers={{ 'Bowline-Backup-Key': keyIn(key) }}
+      headers={{ 'Bowline-Backup-Key': compact(key) }}
       typed
       danger
       after={onRestored}
