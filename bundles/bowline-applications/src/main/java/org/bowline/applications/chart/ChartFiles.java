@@ -42,7 +42,11 @@ public record ChartFiles(byte[] archive, String values, String schema) {
                 }
                 if (wanted) {
                     budget.charge(TEXT_COST * entry.size());
-                    files.put(name, new String(budget.read(tar.content(), MAX_FILE), StandardCharsets.UTF_8));
+                    String text = new String(budget.read(tar.content(), MAX_FILE), StandardCharsets.UTF_8);
+                    String earlier = files.put(name, text);
+                    if (earlier != null && !earlier.equals(text)) { // Helm may choose the other one
+                        throw new IOException("it has two different files named " + name);
+                    }
                 }
             }
         } catch (RefusedException e) {

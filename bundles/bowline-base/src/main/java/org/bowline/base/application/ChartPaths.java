@@ -12,10 +12,9 @@ public final class ChartPaths {
      * {@code ./Chart.yaml} is the chart's own file, and {@code ./web/Chart.yaml} is not.
      */
     public static String inChart(String member) {
-        String[] segments = member.split("[/\\\\]", -1);
+        String[] segments = afterFirstSegment(member).split("[/\\\\]", -1);
         Deque<String> path = new ArrayDeque<>();
-        for (int i = 1; i < segments.length; i++) {
-            String segment = segments[i];
+        for (String segment : segments) {
             if (segment.equals("..") && !path.isEmpty() && !path.getLast().equals("..")) {
                 path.removeLast();
             } else if (!segment.isEmpty() && !segment.equals(".")) {
@@ -23,5 +22,11 @@ public final class ChartPaths {
             }
         }
         return String.join("/", path);
+    }
+
+    /** If a name has a backslash, Helm ends the first segment there, even after a slash. */
+    private static String afterFirstSegment(String member) {
+        int end = member.indexOf(member.contains("\\") ? '\\' : '/');
+        return end < 0 ? "" : member.substring(end + 1);
     }
 }

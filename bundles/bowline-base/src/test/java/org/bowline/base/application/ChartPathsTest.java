@@ -11,6 +11,8 @@ class ChartPathsTest {
         assertThat(inChart("web/values.yaml")).isEqualTo("values.yaml");
         assertThat(inChart("./values.yaml")).isEqualTo("values.yaml");
         assertThat(inChart("./web/values.yaml")).isEqualTo("web/values.yaml");
+        assertThat(inChart("a/b\\values.yaml")).isEqualTo("values.yaml");
+        assertThat(inChart("values.yaml")).isEmpty();
     }
 
     @Test
