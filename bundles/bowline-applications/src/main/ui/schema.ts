@@ -87,7 +87,7 @@ export function inputsOf(form: ValuesForm): Input[] {
       // The properties of an optional object are required only if the object exists.
       const applies = required || isObject(lookup(values, path) ?? lookup(defaults, path));
       // Many schemas cover only a few of the chart's values. Those with a value or a default get an input too.
-      const known = { ...schemaOf(lookup(values, path)).properties, ...schemaOf(lookup(defaults, path)).properties };
+      const known = schemaOf(lookup(values, path), lookup(defaults, path)).properties ?? {};
       const undeclared = Object.entries(known).filter(([key]) => !Object.hasOwn(schema.properties ?? {}, key));
       [...properties, ...undeclared].forEach(([key, property]) =>
         visit(property, [...path, key], title, applies && !!schema.required?.includes?.(key), seen),
@@ -122,9 +122,11 @@ export function inputsOf(form: ValuesForm): Input[] {
 }
 
 /** Most public charts have no schema. Their default values still show which values there are. */
-function schemaOf(value: unknown): Schema {
-  const entries = isObject(value) ? Object.entries(value) : [];
-  return { derived: true, properties: Object.fromEntries(entries.map(([key, one]) => [key, schemaOf(one)])) };
+function schemaOf(...samples: unknown[]): Schema {
+  const objects = samples.filter(isObject) as Record<string, unknown>[];
+  const keys = Array.from(new Set(objects.flatMap((one) => Object.keys(one))));
+  const property = (key: string) => schemaOf(...objects.map((one) => lookup(one, [key])));
+  return { derived: true, properties: Object.fromEntries(keys.map((key) => [key, property(key)])) };
 }
 
 /** A value whose default is null is listed as secret by its name alone, and may turn out to be a list or a switch. */
