@@ -1,5 +1,6 @@
 package org.bowline.driver.kubernetes.status;
 
+import java.util.Comparator;
 import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /** Derives the state of the workloads and of their Services. */
 public final class WorkloadRules {
     private static final String SYSTEM = "kube-system";
+    private static final Comparator<String> BY_REVISION = // the names of a release's Secrets end with its number
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
     private static final Duration STARTUP = Duration.ofMinutes(5); // Helm's default timeout
     private static final Set<String> NORMAL_WAITS = Set.of("ContainerCreating", "PodInitializing");
 
@@ -181,10 +184,14 @@ public final class WorkloadRules {
     /** The applications module reports every Helm release, with the cause, so its problems are not the cluster's. */
     private boolean isApplication(HasMetadata workload) {
         Map<String, String> annotations = workload.getMetadata().getAnnotations();
-        Map<String, String> ofRevision = Map.of("owner", "helm", "name", annotations.getOrDefault(HelmAnnotations.RELEASE_NAME, ""));
-        return !workload.getMetadata().getNamespace().equals(SYSTEM)
-                && state.secrets().in(annotations.getOrDefault(HelmAnnotations.RELEASE_NAMESPACE, "")).stream()
-                        .anyMatch(secret -> KubernetesObjects.hasLabels(secret, ofRevision));
+        Map<String, String> ofRevision =
+                Map.of("owner", "helm", "name", annotations.getOrDefault(HelmAnnotations.RELEASE_NAME, ""));
+        boolean installed = state.secrets().in(annotations.getOrDefault(HelmAnnotations.RELEASE_NAMESPACE, "")).stream()
+                .filter(secret -> KubernetesObjects.hasLabels(secret, ofRevision))
+                .max(Comparator.comparing(secret -> secret.getMetadata().getName(), BY_REVISION))
+                .filter(newest -> !KubernetesObjects.hasLabels(newest, Map.of("status", "uninstalled")))
+                .isPresent();
+        return installed && !workload.getMetadata().getNamespace().equals(SYSTEM);
     }
 
     private static Reason notReady(Workload workload) {

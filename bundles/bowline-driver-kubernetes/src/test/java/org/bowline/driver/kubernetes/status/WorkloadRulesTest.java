@@ -87,17 +87,24 @@ class WorkloadRulesTest {
     void aFailingApplicationIsNotAProblemOfTheClusterWhileItsReleaseExists() {
         web.getMetadata().getAnnotations().put("meta.helm.sh/release-name", "shop");
         web.getMetadata().getAnnotations().put("meta.helm.sh/release-namespace", "shop");
-        Secret revision = new Secret();
-        revision.setMetadata(new ObjectMeta());
-        revision.getMetadata().setNamespace("shop");
-        revision.getMetadata().setName("sh.helm.release.v1.shop.v1");
-        revision.getMetadata().setLabels(Map.of("owner", "helm", "name", "shop"));
+        Secret revision = revision(9, "deployed");
 
         assertThat(problems(web, revision)).isEmpty();
         assertThat(problems(web)).hasSize(1);
+        assertThat(problems(web, revision(8, "uninstalled"), revision)).isEmpty();
+        assertThat(problems(web, revision, revision(10, "uninstalled"))).hasSize(1);
 
         web.getMetadata().setNamespace("kube-system");
         assertThat(problems(web, revision)).hasSize(1);
+    }
+
+    private static Secret revision(int number, String status) {
+        Secret revision = new Secret();
+        revision.setMetadata(new ObjectMeta());
+        revision.getMetadata().setNamespace("shop");
+        revision.getMetadata().setName("sh.helm.release.v1.shop.v" + number);
+        revision.getMetadata().setLabels(Map.of("owner", "helm", "name", "shop", "status", status));
+        return revision;
     }
 
     @Test
