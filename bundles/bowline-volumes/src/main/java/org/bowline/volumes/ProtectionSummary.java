@@ -26,7 +26,8 @@ final class ProtectionSummary {
             rule(isReported(VolumeStatus.State.DEGRADED), State.WARNING, "degraded"),
             rule(is(VolumeStatus.State.UNAVAILABLE).or(volume -> !isInUse(volume)), State.BUSY, "changing"),
             rule(is(VolumeStatus.State.DEGRADED), State.NONE, "without backup"),
-            rule(is(VolumeStatus.State.UNPROTECTED), State.NONE, "not copied"));
+            rule(is(VolumeStatus.State.UNPROTECTED), State.NONE, "not copied"),
+            new SummaryRule<>(volume -> !volume.note().isEmpty(), State.OK, "Protected", ProtectionSummary::describe));
 
     private ProtectionSummary() {}
 

@@ -72,6 +72,13 @@ class ProtectionSummaryTest {
     }
 
     @Test
+    void theConditionOfAProtectedVolumeIsShown() {
+        assertThat(besideAProtectedOne(VolumeStatus.State.PROTECTED, "Only edge-1 has the key", false))
+                .extracting(AreaSummary::state, AreaSummary::detail)
+                .containsExactly(State.OK, "Only edge-1 has the key (shop/data)");
+    }
+
+    @Test
     void aNewVolumeIsNeitherGreenNorAnAlarm() {
         assertThat(besideAProtectedOne(VolumeStatus.State.UNPROTECTED, "The first copy is pending", false)
                         .state())
