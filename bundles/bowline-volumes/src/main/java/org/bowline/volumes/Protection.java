@@ -245,7 +245,12 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         if (!cluster.names().containsKey(volume.source().host())) {
             return "Its host is no longer linked. To remove it from the list, use volume:delete";
         }
-        return volume.hasFiles() ? "Kept until you delete it" : "Its host has not reported any files";
+        if (!volume.hasFiles()) {
+            return "Its host has not reported any files";
+        }
+        return newest().isPresent()
+                ? "Has the last data from before it was replaced, which you can restore. Kept until you delete it"
+                : "Kept until you delete it";
     }
 
     private Verdict unrecorded() {
