@@ -58,7 +58,7 @@ function Row({ item, select }: { item: ContentItem; select: (selected: Selected)
         </small>
         <ImageNames item={item} />
       </th>
-      <td data-label="Kind">{item.kind}</td>
+      <td data-label="Kind">{kindOf(item)}</td>
       <td class="number" data-label="Size">{bytes(item.size)}</td>
       <td>
         <SyncProgress item={item} />
@@ -167,4 +167,10 @@ function RemoveContent({ item, onClose }: { item: ContentItem; onClose: () => vo
       <p class="hint">This cannot be undone.</p>
     </Confirm>
   );
+}
+
+/** An application's package is stored as an image archive that also has a chart. */
+function kindOf({ kind, images }: ContentItem) {
+  const hasChart = images.some(({ names }) => names.some((name) => name.startsWith('bowline.local/charts/')));
+  return kind === 'image' && hasChart ? 'application' : kind;
 }
