@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 record BackupDirectory(Path path, String series) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupDirectory.class);
     private static final String INCOMPLETE = "-incomplete";
+    private static final List<String> IN_MEMORY = List.of("tmpfs", "ramfs", "devtmpfs");
 
     /** Reads a backup, and returns what is missing or outdated in it. Throws if it is damaged. */
     interface Verifier {
@@ -41,11 +42,12 @@ record BackupDirectory(Path path, String series) {
         }
     }
 
-    /** Returns whether a directory exists, and is on neither the root file system nor that of the agent's data. */
+    /** Returns whether a directory exists, and is not in memory, on the root file system or on that of the data. */
     static boolean isOnOtherDisk(Path directory, Path data) throws IOException {
         return directory.isAbsolute()
                 && Files.isDirectory(directory)
-                && !List.of(device(data), device(directory.getRoot())).contains(device(directory));
+                && !List.of(device(data), device(directory.getRoot())).contains(device(directory))
+                && !IN_MEMORY.contains(Files.getFileStore(directory).type());
     }
 
     private static Object device(Path file) throws IOException {

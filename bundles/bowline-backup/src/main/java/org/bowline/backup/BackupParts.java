@@ -152,8 +152,7 @@ final class BackupParts {
     }
 
     /**
-     * Runs the only site backup of this host, and notifies the parts if it succeeds. A caller that also verifies the
-     * file nests the calls, so that the parts are notified only afterwards.
+     * Runs the only site backup of this host. Calls can be nested.
      *
      * @throws RefusedException {@link Backups#BUSY} while another thread runs a site backup
      */
@@ -162,21 +161,20 @@ final class BackupParts {
             throw new RefusedException(Backups.BUSY, "This host is writing another site backup");
         }
         try {
-            T result = backup.run();
-            if (writingSite.getHoldCount() == 1) {
-                registered().forEach(BackupParts::notifyWritten);
-            }
-            return result;
+            return backup.run();
         } finally {
             writingSite.unlock();
         }
     }
 
-    private static void notifyWritten(BackupPart part) {
-        try {
-            part.onSiteBackupWritten();
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("The site backup was written, but {} cannot record that", part.directory(), e);
+    /** See {@link BackupPart#onSiteBackupWritten}. Call it within {@link #runSiteBackup}. */
+    void notifyWritten() {
+        for (BackupPart part : registered()) {
+            try {
+                part.onSiteBackupWritten();
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("The site backup was written, but {} cannot record that", part.directory(), e);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package org.bowline.backup;
 
+import org.bowline.base.file.AtomicFiles;
+import org.bowline.api.audit.Audit;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -158,17 +160,44 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         return publicKey;
     }
 
-    /** See {@link Backups#write}. */
+    /** Writes a backup to a client. See {@link Backups#write}. */
     public List<String> write(BackupScope scope, OutputStream out, Actor actor) throws IOException {
-        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        List<String> gaps = attempts.track(scope, out, counted -> {
-            if (scope.isSite()) {
-                requireWholeSite();
-            }
-            return backups.write(scope, status().publicKeys(), counted, actor);
+        return write(scope, out, actor, () -> true);
+    }
+
+    /**
+     * Writes a backup to a file on this host. A site backup protects the volumes only if that is on another disk.
+     *
+     * @param out an unbuffered stream to the file; the caller closes it
+     */
+    public List<String> writeFile(BackupScope scope, Path file, OutputStream out, Actor actor) throws IOException {
+        return write(scope, out, actor, () -> {
+            AtomicFiles.force(file);
+            return isOnOtherDisk(file.resolveSibling("."));
         });
-        if (scope.isSite() && gaps.isEmpty()) {
+    }
+
+    /** @param store completes the writing, and returns whether the backup may survive this host */
+    private List<String> write(BackupScope scope, OutputStream out, Actor actor, Audit.Action<Boolean> store)
+            throws IOException {
+        if (!scope.isSite()) {
+            return attempts.track(scope, out, counted -> backups.write(scope, status().publicKeys(), counted, actor));
+        }
+        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        List<String> gaps =
+                attempts.track(scope, out, counted -> backups.parts.runSiteBackup(() -> writeSite(scope, counted, actor, store)));
+        if (gaps.isEmpty()) {
             recordManual(start);
+        }
+        return gaps;
+    }
+
+    private List<String> writeSite(BackupScope scope, OutputStream out, Actor actor, Audit.Action<Boolean> store)
+            throws IOException {
+        requireWholeSite();
+        List<String> gaps = backups.write(scope, status().publicKeys(), out, actor);
+        if (store.run()) {
+            backups.parts.notifyWritten();
         }
         return gaps;
     }
@@ -351,7 +380,11 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 values.keep(),
                 out -> backups.write(scope, keys, untilClosed(counter.apply(out)), Actor.SYSTEM),
                 in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), "")));
-        return backups.parts.runSiteBackup(() -> attempts.track(scope, work, BackupDirectory.Added::gaps));
+        return backups.parts.runSiteBackup(() -> {
+            BackupDirectory.Added added = attempts.track(scope, work, BackupDirectory.Added::gaps);
+            backups.parts.notifyWritten();
+            return added;
+        });
     }
 
     private OutputStream untilClosed(OutputStream out) {

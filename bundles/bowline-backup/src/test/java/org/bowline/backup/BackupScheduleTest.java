@@ -318,6 +318,22 @@ class BackupScheduleTest {
     }
 
     @Test
+    void aPartDoesNotLearnOfASiteBackupOnTheHostsOwnDisk() throws IOException {
+        syncContent();
+        Notified part = new Notified();
+        machine.backups.parts.add(part);
+        Path file = machine.host.data().resolve("site.age");
+
+        try (OutputStream out = Files.newOutputStream(file)) {
+            site.writeFile(BackupScope.SITE, file, out, Actor.SYSTEM);
+        }
+
+        assertThat(file).isNotEmptyFile();
+        assertThat(part.notifications).isZero();
+        assertThat(site.isOnOtherDisk(Path.of("/dev/shm"))).isFalse();
+    }
+
+    @Test
     void theTotalCountsOnlyThePartsInTheBackup() {
         machine.backups.parts.add(new Volumes(true));
 

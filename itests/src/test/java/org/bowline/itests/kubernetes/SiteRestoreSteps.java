@@ -23,7 +23,10 @@ record SiteRestoreSteps(ApplicationScenario test) {
                 .contains("backup:key");
         test.shell(host, "backup:key >" + file("key"));
         test.shell(0, "backup:key --activate", Files.readString(file("key")));
-        test.site.on(host, "mkdir /opt/usb; mount -t tmpfs usb /opt/usb");
+        test.site.on( // an overlay has its own device number, and needs no loop device
+                host,
+                "mkdir /opt/usb %1$s; cd %1$s; mkdir lower upper work; ".formatted(file("usb"))
+                        + "mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work usb /opt/usb");
         test.shell(0, "setting:set bowline.backup -y --no-wait directory=/opt/usb host=" + host.name());
         KubernetesScenario.eventually(() -> {
             JsonNode status = host.rest().get("/backups/status");

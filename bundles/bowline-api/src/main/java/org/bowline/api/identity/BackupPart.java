@@ -128,7 +128,7 @@ public interface BackupPart {
 
     /**
      * Called once the site backup of the last {@link #write} has been written to its end, and has been verified if it
-     * is a scheduled one. May block on the group's commit. A failure is logged, and does not fail the backup.
+     * is a scheduled one. It is not called for a file that is known to be on this host's own disk. May block on the group's commit. A failure is logged, and does not fail the backup.
      *
      * @since 1.8
      */

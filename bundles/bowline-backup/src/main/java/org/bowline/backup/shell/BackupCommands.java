@@ -1,5 +1,6 @@
 package org.bowline.backup.shell;
 
+import java.nio.file.Path;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,11 +89,17 @@ public final class BackupCommands {
             BackupScope scope = scope();
             SiteBackups backups = service(SiteBackups.class);
             List<String> gaps = new ArrayList<>();
-            write(out, output, bytes -> gaps.addAll(backups.write(scope, bytes, out.actor())));
-            gaps.forEach(out::warn);
-            if (output != null && !backups.isOnOtherDisk(file(output).resolveSibling("."))) {
-                out.warn("The file is on this host's own disk, and would be lost with it. Copy it elsewhere.");
+            if (output == null) {
+                gaps.addAll(backups.write(scope, out.binary(), out.actor()));
+            } else {
+                Path file = file(output);
+                write(out, output, bytes -> gaps.addAll(backups.writeFile(scope, file, bytes, out.actor())));
+                if (!backups.isOnOtherDisk(file.resolveSibling("."))) {
+                    out.warn("The file is on this host's own disk, and would be lost with it. Copy it elsewhere."
+                            + (thisHost ? "" : " It does not count towards the protection of the volumes."));
+                }
             }
+            gaps.forEach(out::warn);
             return gaps.isEmpty() ? OK : PARTIAL_FAILURE;
         }
     }
