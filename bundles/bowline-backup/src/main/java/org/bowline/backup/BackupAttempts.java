@@ -104,7 +104,7 @@ public final class BackupAttempts implements Operations {
         BackupAttempt view() {
             String outcome = failure;
             long written = bytes.get();
-            boolean scheduled = scope == BackupScope.SCHEDULED_SITE;
+            boolean scheduled = scope.isScheduled();
             if (outcome == null) {
                 State state = written == 0 ? State.PREPARING : State.WRITING;
                 Optional<Long> total = Optional.of(estimate).filter(size -> size > written);

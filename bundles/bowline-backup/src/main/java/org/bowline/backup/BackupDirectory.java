@@ -57,8 +57,11 @@ record BackupDirectory(Path path, String series) {
     /**
      * Writes a backup. The oldest ones are deleted only once it has been read back, and the last complete one is always
      * kept.
+     *
+     * @param repeat whether the backup replaces the newest one, which is incomplete. It is then discarded unless it is
+     *     complete, so that repeated attempts expire nothing
      */
-    Added add(int keep, AtomicFiles.Content content, Verifier verifier) throws IOException {
+    Added add(int keep, boolean repeat, AtomicFiles.Content content, Verifier verifier) throws IOException {
         String prefix =
                 "site-" + Sha256.hex(series.getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "-";
         List<String> old = FileTree.children(path).stream()
@@ -79,20 +82,34 @@ record BackupDirectory(Path path, String series) {
             dropFromCache(partial);
             try (InputStream in = new BufferedInputStream(Files.newInputStream(partial))) {
                 List<String> gaps = verifier.verify(in);
+                if (repeat && !gaps.isEmpty()) {
+                    throw new IOException("The backup is still incomplete. " + String.join(" ", gaps));
+                }
                 added = new Added(stem + (gaps.isEmpty() ? "" : INCOMPLETE) + ".tar.gz.age", gaps);
             }
             AtomicFiles.move(partial, path.resolve(added.name()));
         } finally {
             Files.deleteIfExists(partial);
         }
-        List<String> expired = new ArrayList<>(old.stream().skip(keep - 1L).toList());
-        if (!added.gaps().isEmpty()) {
-            old.stream().filter(name -> !name.contains(INCOMPLETE)).findFirst().ifPresent(expired::remove);
-        }
-        for (String name : expired) {
+        for (String name : expired(old, keep, repeat, added)) {
             Files.delete(path.resolve(name));
         }
         return added;
+    }
+
+    /** @param old the backups before the added one, newest first */
+    private static List<String> expired(List<String> old, int keep, boolean repeat, Added added) {
+        List<String> replaced = old.stream().limit(repeat ? 1 : 0).filter(BackupDirectory::isIncomplete).toList();
+        List<String> expired = new ArrayList<>(replaced);
+        old.stream().skip(replaced.size() + keep - 1L).forEach(expired::add);
+        if (!added.gaps().isEmpty()) {
+            old.stream().filter(name -> !isIncomplete(name)).findFirst().ifPresent(expired::remove);
+        }
+        return expired;
+    }
+
+    static boolean isIncomplete(String name) {
+        return name.contains(INCOMPLETE);
     }
 
     /** Makes the next read come from the disk. Java has no posix_fadvise, which GNU dd calls for these arguments. */

@@ -154,11 +154,11 @@ final class BackupParts {
     /**
      * Runs the only site backup of this host. Calls can be nested.
      *
-     * @throws RefusedException {@link Backups#BUSY} while another thread runs a site backup
+     * @throws RefusedException {@link BackupPart#BUSY} while another thread runs a site backup
      */
     <T> T runSiteBackup(Audit.Action<T> backup) throws IOException {
         if (!writingSite.tryLock()) {
-            throw new RefusedException(Backups.BUSY, "This host is writing another site backup");
+            throw new RefusedException(BackupPart.BUSY, "This host is writing another site backup");
         }
         try {
             return backup.run();

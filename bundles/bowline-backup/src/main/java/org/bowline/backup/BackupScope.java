@@ -13,14 +13,20 @@ public enum BackupScope {
     /** Like {@link #SITE}, but an unavailable volume does not fail the backup. */
     AVAILABLE_SITE,
     /** Like {@link #AVAILABLE_SITE}, for a backup that no user has requested. */
-    SCHEDULED_SITE;
+    SCHEDULED_SITE,
+    /** Like {@link #SITE}, for a backup that replaces an incomplete scheduled one. */
+    REPEATED_SITE;
 
     public static BackupScope site(boolean allowIncomplete) {
         return allowIncomplete ? AVAILABLE_SITE : SITE;
     }
 
     boolean isSite() {
-        return this == SITE || allowsGaps();
+        return this != HOST && this != CONTENT;
+    }
+
+    boolean isScheduled() {
+        return this == SCHEDULED_SITE || this == REPEATED_SITE;
     }
 
     boolean allowsGaps() {

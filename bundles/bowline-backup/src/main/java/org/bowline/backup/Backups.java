@@ -79,8 +79,6 @@ public final class Backups {
             409,
             "A site backup must be encrypted",
             "Create a key with backup:key, and activate it with backup:key --activate.");
-    static final RefusalType BUSY =
-            RefusalType.of("backup-busy", 409, "The site cannot be backed up now", "Try again later.");
 
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
     private static final String RESTORE = "host.restore";
@@ -223,7 +221,7 @@ public final class Backups {
                         .toList(),
                 cluster.map(one -> one.parameters().get(RestoreSteps.VIRTUAL_IP))
                         .orElse(""),
-                scope != BackupScope.SCHEDULED_SITE,
+                !scope.isScheduled(),
                 BackupManifest.abridge(gaps));
         return new BackupManifest(
                 BackupManifest.FORMAT,

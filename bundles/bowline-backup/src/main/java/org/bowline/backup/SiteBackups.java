@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import org.bowline.api.identity.BackupPart;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.api.audit.Audit;
 import java.io.BufferedOutputStream;
@@ -65,43 +66,23 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private static final String KEY = "last";
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** @param writer the host that had the destination's host name, so that the schedule can follow it */
-    record Last(
-            String destination,
-            @Nullable HostId writer,
-            @Nullable Instant time,
-            String file,
-            @Nullable Instant verified,
-            String failure) {
-        Last by(HostId host) {
-            return new Last(destination, host, time, file, verified, failure);
-        }
-
-        Last withoutSchedule() {
-            return new Last("", null, time, file, verified, "");
-        }
-
-        Last failed(String reason) {
-            return new Last(destination, writer, time, file, verified, reason);
-        }
-    }
-
     private final Backups backups;
     private final Settings settings;
     private final Group group;
     private final Host host;
     private final SiteRestoreLog restores;
-    private final Slice<Last> slice;
+    private final Slice<LastBackup> slice;
     private final BackupAttempts attempts;
+    final ScheduledWriter writer;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-backup", this::round);
     private final Subscription watch;
-    private volatile boolean closed;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Pairing pairing;
 
     // Confined to the loop's thread.
     private final Backoff retry = new Backoff(System::nanoTime, INTERVAL, Duration.ofHours(1));
+    private final Backoff repeat = new Backoff(System::nanoTime, INTERVAL, Duration.ofHours(1)); // if incomplete
     private BackupSettings.@Nullable Values tried;
 
     @Activate
@@ -118,15 +99,17 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         this.host = host;
         this.restores = restores;
         this.attempts = attempts;
-        slice = group.slice("site-backup", Last.class);
+        writer = new ScheduledWriter(backups, attempts);
+        slice = group.slice("site-backup", LastBackup.class);
         watch = settings.watch(loop::wake);
         retry.recordFailure(); // lets the other modules and the cluster start first
+        repeat.recordFailure();
         loop.start();
     }
 
     @Deactivate
     void close() {
-        closed = true;
+        writer.close();
         watch.close();
         loop.close();
     }
@@ -219,7 +202,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
 
     private void requireWholeSite() throws RefusedException {
         if (restores.running(SiteRestoreLog.SUBJECT).isPresent()) {
-            throw new RefusedException(Backups.BUSY, "The site is being restored");
+            throw new RefusedException(BackupPart.BUSY, "The site is being restored");
         }
         Pairing hosts = pairing;
         if (hosts == null
@@ -237,24 +220,19 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 .toList();
     }
 
-    private Last last(BackupSettings.Values values) {
+    private LastBackup last(BackupSettings.Values values) {
         String destination = values.directory().isEmpty() ? "" : values.host() + ":" + values.directory();
         return slice.get(KEY)
                 .map(Entry::value)
                 .map(last -> destination.isEmpty() ? last.withoutSchedule() : last)
                 .filter(last -> last.destination().equals(destination))
-                .orElse(new Last(destination, null, null, "", null, ""));
-    }
-
-    private static boolean isOlder(Last last, Duration age) {
-        return last.time() == null
-                || Duration.between(last.time(), Instant.now()).abs().compareTo(age) > 0;
+                .orElse(new LastBackup(destination, null, null, "", null, ""));
     }
 
     /** Does not block. */
     public BackupStatus status() throws RefusedException {
         BackupSettings.Values values = BackupSettings.Values.read(settings);
-        Last last = last(values);
+        LastBackup last = last(values);
         Optional<Instant> time = Optional.ofNullable(last.time());
         String problem = "";
         List<HostId> writers = named(values.host());
@@ -300,8 +278,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                         "site-backup",
                         new Reason(
                                 problem,
-                                "A failed backup is retried within an hour, and an incomplete one at its next scheduled time."
-                                        + " Check its host and disk, and the Volumes page."),
+                                "Check the backup's host and disk, and the Volumes page."
+                                        + " A failed or incomplete backup is repeated automatically, at least once an hour."),
                         "/backups",
                         false,
                         true))
@@ -331,18 +309,14 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             BackupSettings.Values values = BackupSettings.Values.read(settings);
             if (tried != null && !values.equals(tried)) {
                 retry.reset();
+                repeat.reset();
             }
             tried = values;
             if (!values.directory().isEmpty()) {
                 followWriter(values);
             }
-            if (!values.directory().isEmpty()
-                    && values.host().equals(host.facts().name())
-                    && retry.isDue()
-                    && isOlder(last(values), values.interval())) {
-                RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-                retry.recordFailure();
-                group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, writeScheduled(values))));
+            if (!values.directory().isEmpty() && values.host().equals(host.facts().name())) {
+                writeIfDue(values);
             }
         } catch (IOException e) {
             LOG.debug("Cannot run the backup schedule now", e);
@@ -354,7 +328,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
     private void followWriter(BackupSettings.Values values) throws IOException {
         HostId self = group.view().self();
         String name = host.facts().name();
-        Last last = last(values);
+        LastBackup last = last(values);
         boolean wasWriter = self.equals(last.writer());
         if (values.host().equals(name)) {
             if (!wasWriter) {
@@ -366,58 +340,36 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         }
     }
 
-    /** The agent has none of the user's private keys, so it reads the file back with a key that it then discards. */
-    BackupDirectory.Added writeVerified(BackupDirectory directory, BackupSettings.Values values) throws IOException {
-        if (values.keys().isEmpty()) {
-            throw new RefusedException(Backups.NO_KEY, "The site has no backup key");
+    private void writeIfDue(BackupSettings.Values values) throws IOException {
+        LastBackup last = last(values);
+        boolean due = last.isOlderThan(values.interval());
+        Backoff backoff = due ? retry : repeat;
+        if (!(due || last.isIncomplete()) || !backoff.isDue()) {
+            return;
         }
-        requireWholeSite();
-        BackupKey temporary = Age.generate();
-        List<String> keys = Stream.concat(values.keys().stream(), Stream.of(temporary.publicKey()))
-                .toList();
-        BackupScope scope = BackupScope.SCHEDULED_SITE;
-        BackupAttempts.Work<BackupDirectory.Added> work = counter -> directory.add(
-                values.keep(),
-                out -> backups.write(scope, keys, untilClosed(counter.apply(out)), Actor.SYSTEM),
-                in -> backups.verify(in, new RestoreOptions(true, temporary.privateKey(), "")));
-        return backups.parts.runSiteBackup(() -> {
-            BackupDirectory.Added added = attempts.track(scope, work, BackupDirectory.Added::gaps);
-            backups.parts.notifyWritten();
-            return added;
-        });
+        RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+        backoff.recordFailure();
+        LastBackup next = attempt(due ? BackupScope.SCHEDULED_SITE : BackupScope.REPEATED_SITE, values, last);
+        if (!next.equals(last)) {
+            group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, next)));
+        }
     }
 
-    private OutputStream untilClosed(OutputStream out) {
-        return new BufferedOutputStream(out) {
-            @Override
-            public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
-                if (closed) {
-                    throw new InterruptedIOException("The backup module has stopped");
-                }
-                super.write(bytes, offset, length);
-            }
-        };
-    }
-
-    private Last writeScheduled(BackupSettings.Values values) {
-        Last last = last(values);
-        Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private LastBackup attempt(BackupScope scope, BackupSettings.Values values, LastBackup last) {
         try {
             BackupSeries series = BackupSeries.currentOrNew(group, restores);
             BackupDirectory directory = new BackupDirectory(Path.of(values.directory()), series.id());
             directory.requireOtherDisk(host.data());
-            BackupDirectory.Added added = writeVerified(directory, values);
+            requireWholeSite();
+            LastBackup next = writer.write(scope, directory, values, last);
             retry.reset();
-            LOG.info("Wrote the site backup {} to {}", added.name(), values.directory());
-            Instant verified = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            String problem = added.gaps().isEmpty()
-                    ? ""
-                    : "The site backup %s is incomplete. %s".formatted(added.name(), String.join(" ", added.gaps()));
-            return new Last(last.destination(), last.writer(), start, added.name(), verified, problem);
+            repeat.reset();
+            repeat.recordFailure();
+            LOG.info("Wrote the site backup {} to {}", next.file(), values.directory());
+            return next;
         } catch (IOException e) {
-            String reason = BackupAttempts.describe(e);
-            LOG.warn("Cannot write the site backup to {}; will retry: {}", values.directory(), reason);
-            return last.failed("The site backup to %s failed. %s".formatted(last.destination(), reason));
+            LOG.warn("Cannot write the site backup to {}; will retry: {}", values.directory(), BackupAttempts.describe(e));
+            return last.after(scope, e);
         }
     }
 }

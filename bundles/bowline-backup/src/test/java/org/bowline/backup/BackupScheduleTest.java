@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupScheduleTest {
+    private static final LastBackup NEVER = new LastBackup("edge-1:/mnt/usb", null, null, "", null, "");
+
     private final MemorySettings settings = new MemorySettings();
 
     @AutoClose
@@ -73,6 +75,12 @@ class BackupScheduleTest {
                 .until(() -> machine.group.view().revision() > revision);
     }
 
+    private String writeScheduled(Path disk) throws IOException {
+        return site.writer
+                .write(BackupScope.SCHEDULED_SITE, new BackupDirectory(disk, "series"), BackupSettings.Values.read(settings), NEVER)
+                .file();
+    }
+
     private void set(String field, String value) throws IOException {
         settings.change(BackupSettings.PID, Map.of(field, List.of(value)), Settings.ANY_REVISION, Actor.SYSTEM);
     }
@@ -109,8 +117,7 @@ class BackupScheduleTest {
     void verifiesEachBackupWithoutTheUsersKey(@TempDir Path disk) throws IOException {
         syncContent();
 
-        String file = site.writeVerified(new BackupDirectory(disk, "series"), BackupSettings.Values.read(settings))
-                .name();
+        String file = writeScheduled(disk);
 
         try (InputStream in = Files.newInputStream(disk.resolve(file))) {
             machine.backups.verify(in, new RestoreOptions(true, key.privateKey(), ""));
@@ -187,10 +194,10 @@ class BackupScheduleTest {
     void aScheduleThatIsTurnedOffStillShowsItsLastBackup() throws IOException {
         set("directory", "");
         Instant time = Instant.now().minus(Duration.ofHours(3));
-        SiteBackups.Last last = new SiteBackups.Last("edge-1:/mnt/usb", null, time, "site-1", time, "The disk is full");
+        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "The disk is full");
         machine.group.commit(Commit.of(
                 Actor.SYSTEM,
-                machine.group.slice("site-backup", SiteBackups.Last.class).put("last", last)));
+                machine.group.slice("site-backup", LastBackup.class).put("last", last)));
 
         assertThat(site.status().time()).contains(time);
         assertThat(site.status().problem()).isEmpty();
@@ -302,17 +309,15 @@ class BackupScheduleTest {
         syncContent();
         Notified part = new Notified();
         machine.backups.parts.add(part);
-        BackupDirectory directory = new BackupDirectory(disk, "series");
-        BackupSettings.Values values = BackupSettings.Values.read(settings);
 
         site.write(BackupScope.CONTENT, OutputStream.nullOutputStream(), Actor.SYSTEM);
         part.damaged = true;
-        assertThatThrownBy(() -> site.writeVerified(directory, values)).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> writeScheduled(disk)).hasMessageContaining("damaged");
         assertThat(part.notifications).isZero();
         assertThat(site.status().attempts().get(0).state()).isEqualTo(BackupAttempt.State.FAILED);
 
         part.damaged = false;
-        site.writeVerified(directory, values);
+        writeScheduled(disk);
         site.write(BackupScope.SITE, OutputStream.nullOutputStream(), Actor.SYSTEM);
         assertThat(part.notifications).isEqualTo(2);
     }
@@ -331,6 +336,36 @@ class BackupScheduleTest {
         assertThat(file).isNotEmptyFile();
         assertThat(part.notifications).isZero();
         assertThat(site.isOnOtherDisk(Path.of("/dev/shm"))).isFalse();
+    }
+
+    @Test
+    void anIncompleteBackupIsReplacedOnceACompleteOneIsPossible(@TempDir Path disk) throws IOException {
+        BackupDirectory directory = new BackupDirectory(disk, "series");
+        BackupSettings.Values values = BackupSettings.Values.read(settings);
+        String older = writeScheduled(disk);
+        BackupPart lost = new Volumes(false);
+        machine.backups.parts.add(lost);
+        LastBackup incomplete = site.writer.write(BackupScope.SCHEDULED_SITE, directory, values, NEVER);
+        assertThat(incomplete.isIncomplete()).isTrue();
+
+        assertThatThrownBy(() -> site.writer.write(BackupScope.REPEATED_SITE, directory, values, incomplete))
+                .hasMessageContaining("unavailable");
+        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, incomplete.file());
+
+        machine.backups.parts.remove(lost);
+        LastBackup complete = site.writer.write(BackupScope.REPEATED_SITE, directory, values, incomplete);
+        assertThat(complete.failure()).isEmpty();
+        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, complete.file());
+    }
+
+    @Test
+    void neitherAnotherOperationNorAFailedRepetitionIsRecordedAsAFailure() {
+        IOException busy = new RefusedException(BackupPart.BUSY, "A move is running");
+        IOException full = new IOException("The disk is full");
+
+        assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, busy)).isEqualTo(NEVER);
+        assertThat(NEVER.after(BackupScope.REPEATED_SITE, full)).isEqualTo(NEVER);
+        assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, full).failure()).contains("The disk is full");
     }
 
     @Test

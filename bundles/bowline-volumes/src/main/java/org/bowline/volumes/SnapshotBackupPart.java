@@ -240,7 +240,7 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
                         .orElse(true);
                 if (overlaps && operation.kind().equals("application")) {
                     throw new RefusedException(
-                            SnapshotRefusals.BUSY, "\"" + operation.title() + "\" ran during the backup");
+                            BackupPart.BUSY, "\"" + operation.title() + "\" ran during the backup");
                 }
             }
         }

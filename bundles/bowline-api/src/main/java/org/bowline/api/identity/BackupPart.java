@@ -1,5 +1,6 @@
 package org.bowline.api.identity;
 
+import org.bowline.api.RefusalType;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,14 @@ public interface BackupPart {
      * backup's other hosts have been removed by then, so any other member has joined the restored site.
      */
     String SITE_LOST = "site-lost";
+
+    /**
+     * Refuses a site backup because of another operation. A scheduled backup is then postponed, and has not failed.
+     *
+     * @since 1.9
+     */
+    RefusalType BUSY = RefusalType.of(
+            "backup-busy", 409, "The site cannot be backed up now", "Try again once the other operation has ended.");
 
     /** The default size limit of a file in bytes. A file of this size can be parsed in memory. */
     long SMALL_FILE = 4 << 20;

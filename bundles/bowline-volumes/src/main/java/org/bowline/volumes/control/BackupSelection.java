@@ -1,5 +1,6 @@
 package org.bowline.volumes.control;
 
+import org.bowline.api.identity.BackupPart;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -201,7 +202,7 @@ public final class BackupSelection {
     /**
      * Returns the newest snapshot of each volume, or its substitute. Needs no API server.
      *
-     * @throws RefusedException {@link SnapshotRefusals#BUSY} if a volume has been created, switched or erased;
+     * @throws RefusedException {@link BackupPart#BUSY} if a volume has been created, switched or erased;
      *     {@link SnapshotRefusals#FAILED} if its snapshot has been deleted
      */
     public List<Snapshot> snapshots() throws RefusedException {
@@ -238,10 +239,10 @@ public final class BackupSelection {
         for (Run<Job> run : jobs.all()) {
             if (run.state().type() != Job.Type.SNAPSHOT && !earlierJobs.contains(run.id())) {
                 String advice = run.finished() || run.state().isDecided()
-                        ? "ran during the backup. Start the backup again"
-                        : "has not switched its volumes yet. To back up now, first run op:cancel " + run.id();
+                        ? "ran during the backup"
+                        : "is running. If you cannot wait for it, run op:cancel " + run.id();
                 throw new RefusedException(
-                        SnapshotRefusals.BUSY, "\"" + run.state().title() + "\" " + advice);
+                        BackupPart.BUSY, "\"" + run.state().title() + "\" " + advice);
             }
         }
     }
@@ -262,7 +263,7 @@ public final class BackupSelection {
 
     private static RefusedException changed(Source volume) {
         return new RefusedException(
-                SnapshotRefusals.BUSY,
+                BackupPart.BUSY,
                 "The volume of " + volume.claim() + " was created, replaced or deleted during the backup");
     }
 }

@@ -146,7 +146,7 @@ class VolumeBackupApiIT extends VolumeScenario {
     void aBackupIsRefusedDuringAMove() throws Exception {
         start(Job.Type.MOVE, "");
 
-        assertRefused(SnapshotRefusals.BUSY, backupPart()::prepareBackup);
+        assertRefused(BackupPart.BUSY, backupPart()::prepareBackup);
     }
 
     static void write(SnapshotBackupPart part, Path unpacked) throws IOException {
@@ -175,11 +175,11 @@ class VolumeBackupApiIT extends VolumeScenario {
         part.prepareBackup();
         start(Job.Type.MOVE, "");
         awaitSuccess();
-        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
+        assertRefused(BackupPart.BUSY, () -> write(part, directory));
 
         part.prepareBackup();
         createVolume("late");
-        assertRefused(SnapshotRefusals.BUSY, () -> write(part, directory));
+        assertRefused(BackupPart.BUSY, () -> write(part, directory));
     }
 
     @Test
