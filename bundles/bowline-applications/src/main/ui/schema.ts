@@ -123,9 +123,9 @@ export function inputsOf(form: ValuesForm): Input[] {
 
 /** Most public charts have no schema. Their default values still show which values there are. */
 function schemaOf(...samples: unknown[]): Schema {
-  const objects = samples.filter(isObject) as Record<string, unknown>[];
+  const objects = samples.filter(isObject);
   const keys = Array.from(new Set(objects.flatMap((one) => Object.keys(one))));
-  const property = (key: string) => schemaOf(...objects.map((one) => lookup(one, [key])));
+  const property = (key: string) => schemaOf(...objects.map((one) => child(one, key)));
   return { derived: true, properties: Object.fromEntries(keys.map((key) => [key, property(key)])) };
 }
 

@@ -99,7 +99,10 @@ record BackupDirectory(Path path, String series) {
 
     /** @param old the backups before the added one, newest first */
     private static List<String> expired(List<String> old, int keep, boolean repeat, Added added) {
-        List<String> replaced = old.stream().limit(repeat ? 1 : 0).filter(BackupDirectory::isIncomplete).toList();
+        List<String> replaced = old.stream()
+                .limit(repeat ? 1 : 0)
+                .filter(BackupDirectory::isIncomplete)
+                .toList();
         List<String> expired = new ArrayList<>(replaced);
         old.stream().skip(replaced.size() + keep - 1L).forEach(expired::add);
         if (!added.gaps().isEmpty()) {

@@ -1,10 +1,10 @@
 package org.bowline.backup;
 
-import org.bowline.api.identity.BackupPart;
-import org.bowline.api.RefusedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,8 @@ record LastBackup(
      * is overdue, and a failed repetition must not hide what the last file lacks.
      */
     LastBackup after(BackupScope attempt, IOException cause) {
-        boolean busy = cause instanceof RefusedException refused && refused.refusal().equals(BackupPart.BUSY);
+        boolean busy =
+                cause instanceof RefusedException refused && refused.refusal().equals(BackupPart.BUSY);
         if (busy || attempt == BackupScope.REPEATED_SITE) {
             return this;
         }

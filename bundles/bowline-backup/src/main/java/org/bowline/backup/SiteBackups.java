@@ -1,11 +1,6 @@
 package org.bowline.backup;
 
-import org.bowline.api.identity.BackupPart;
-import org.bowline.base.file.AtomicFiles;
-import org.bowline.api.audit.Audit;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,16 +16,19 @@ import org.bowline.api.Reason;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
+import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.Entry;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Member;
 import org.bowline.api.group.Slice;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.settings.Setting;
 import org.bowline.api.settings.Settings;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.spi.metrics.MetricSource;
@@ -167,8 +165,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             return attempts.track(scope, out, counted -> backups.write(scope, status().publicKeys(), counted, actor));
         }
         Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        List<String> gaps =
-                attempts.track(scope, out, counted -> backups.parts.runSiteBackup(() -> writeSite(scope, counted, actor, store)));
+        List<String> gaps = attempts.track(
+                scope, out, counted -> backups.parts.runSiteBackup(() -> writeSite(scope, counted, actor, store)));
         if (gaps.isEmpty()) {
             recordManual(start);
         }
@@ -315,7 +313,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             if (!values.directory().isEmpty()) {
                 followWriter(values);
             }
-            if (!values.directory().isEmpty() && values.host().equals(host.facts().name())) {
+            if (!values.directory().isEmpty()
+                    && values.host().equals(host.facts().name())) {
                 writeIfDue(values);
             }
         } catch (IOException e) {
@@ -368,7 +367,10 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             LOG.info("Wrote the site backup {} to {}", next.file(), values.directory());
             return next;
         } catch (IOException e) {
-            LOG.warn("Cannot write the site backup to {}; will retry: {}", values.directory(), BackupAttempts.describe(e));
+            LOG.warn(
+                    "Cannot write the site backup to {}; will retry: {}",
+                    values.directory(),
+                    BackupAttempts.describe(e));
             return last.after(scope, e);
         }
     }

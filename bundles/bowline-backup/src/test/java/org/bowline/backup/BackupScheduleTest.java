@@ -77,7 +77,11 @@ class BackupScheduleTest {
 
     private String writeScheduled(Path disk) throws IOException {
         return site.writer
-                .write(BackupScope.SCHEDULED_SITE, new BackupDirectory(disk, "series"), BackupSettings.Values.read(settings), NEVER)
+                .write(
+                        BackupScope.SCHEDULED_SITE,
+                        new BackupDirectory(disk, "series"),
+                        BackupSettings.Values.read(settings),
+                        NEVER)
                 .file();
     }
 
@@ -353,6 +357,7 @@ class BackupScheduleTest {
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, incomplete.file());
 
         machine.backups.parts.remove(lost);
+        machine.backups.parts.add(new Volumes(true));
         LastBackup complete = site.writer.write(BackupScope.REPEATED_SITE, directory, values, incomplete);
         assertThat(complete.failure()).isEmpty();
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, complete.file());

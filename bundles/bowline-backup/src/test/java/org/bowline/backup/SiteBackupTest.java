@@ -244,25 +244,30 @@ class SiteBackupTest {
     @Test
     void incompleteBackupsNeverExpireTheLastCompleteOne(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
-        String complete = directory.add(1, false, out -> out.write(1), in -> List.of()).name();
+        String complete =
+                directory.add(1, false, out -> out.write(1), in -> List.of()).name();
         directory.add(1, false, out -> out.write(1), in -> List.of("gap"));
-        String incomplete =
-                directory.add(1, false, out -> out.write(1), in -> List.of("gap")).name();
+        String incomplete = directory
+                .add(1, false, out -> out.write(1), in -> List.of("gap"))
+                .name();
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(complete, incomplete);
 
-        String next = directory.add(1, false, out -> out.write(1), in -> List.of()).name();
+        String next =
+                directory.add(1, false, out -> out.write(1), in -> List.of()).name();
         assertThat(disk.toFile().list()).containsExactly(next);
     }
 
     @Test
     void repeatingAnIncompleteBackupExpiresNoCompleteOne(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
-        String older = directory.add(2, false, out -> out.write(1), in -> List.of()).name();
+        String older =
+                directory.add(2, false, out -> out.write(1), in -> List.of()).name();
         directory.add(2, false, out -> out.write(1), in -> List.of("gap"));
 
         assertThatThrownBy(() -> directory.add(2, true, out -> out.write(1), in -> List.of("gap")))
                 .hasMessageContaining("still incomplete");
-        String repeated = directory.add(2, true, out -> out.write(1), in -> List.of()).name();
+        String repeated =
+                directory.add(2, true, out -> out.write(1), in -> List.of()).name();
 
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, repeated);
     }
@@ -311,14 +316,17 @@ class SiteBackupTest {
     void retentionDeletesOnlyItsOwnFilesAndOnlyAfterASuccess(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
         String foreign = new BackupDirectory(disk, "other")
-                .add(1, out -> out.write(1), in -> List.of())
+                .add(1, false, out -> out.write(1), in -> List.of())
                 .name();
         directory.add(2, false, out -> out.write(1), in -> List.of());
-        String second = directory.add(2, false, out -> out.write(1), in -> List.of()).name();
-        String third = directory.add(2, false, out -> out.write(1), in -> List.of()).name();
+        String second =
+                directory.add(2, false, out -> out.write(1), in -> List.of()).name();
+        String third =
+                directory.add(2, false, out -> out.write(1), in -> List.of()).name();
 
         assertThatThrownBy(() -> directory.add(
                         1,
+                        false,
                         out -> {
                             throw new IOException("full");
                         },
@@ -327,7 +335,10 @@ class SiteBackupTest {
         RestoreOptions options = new RestoreOptions(true, key.privateKey(), "");
         assertRefused(
                 () -> directory.add(
-                        1, false, out -> out.write(backup, 0, backup.length - 1), in -> fresh.backups.verify(in, options)),
+                        1,
+                        false,
+                        out -> out.write(backup, 0, backup.length - 1),
+                        in -> fresh.backups.verify(in, options)),
                 Backups.BACKUP_INVALID);
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(foreign, second, third);
         assertThatThrownBy(() -> directory.requireOtherDisk(folder)).hasMessageContaining("mounted");

@@ -254,7 +254,7 @@ class SiteRestoreTest {
     private static String backUp(Machine machine, Path disk) throws IOException {
         BackupSeries series = BackupSeries.currentOrNew(machine.group, machine.restores());
         return new BackupDirectory(disk, series.id())
-                .add(1, out -> out.write(1), in -> List.of())
+                .add(1, false, out -> out.write(1), in -> List.of())
                 .name();
     }
 

@@ -1,7 +1,5 @@
 package org.bowline.volumes;
 
-import org.jspecify.annotations.Nullable;
-import org.bowline.volumes.state.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,11 +14,13 @@ import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.control.ClusterVolumes;
 import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.state.Copies;
+import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Policy;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.Snapshot.Trigger;
 import org.bowline.volumes.state.SnapshotRefusals;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the status of one volume. A pure function of its components.
@@ -61,11 +61,10 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
 
     /** A restore, a move or a reset makes the new volume current just before it binds the claim to it. */
     private Optional<Verdict> switching(@Nullable Job job) {
-        boolean expected = volume.fault() == VolumeIndex.Fault.MISBOUND
-                && job != null
-                && job.type() != Job.Type.REBIND
-                && job.claims().contains(volume.source().claim());
-        return expected ? Optional.of(Verdict.expected(State.UNAVAILABLE, job.activity())) : Optional.empty();
+        return Optional.ofNullable(job)
+                .filter(one -> volume.fault() == VolumeIndex.Fault.MISBOUND && one.type() != Job.Type.REBIND)
+                .filter(one -> one.claims().contains(volume.source().claim()))
+                .map(one -> Verdict.expected(State.UNAVAILABLE, one.activity()));
     }
 
     /** Returns the status while the Kubernetes API cannot confirm which claims exist. */

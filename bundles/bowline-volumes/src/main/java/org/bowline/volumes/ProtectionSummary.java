@@ -1,12 +1,12 @@
 package org.bowline.volumes;
 
-import java.util.Set;
-import java.util.HashSet;
-import java.util.ArrayList;
 import static org.bowline.spi.monitoring.AreaSummary.count;
 import static org.bowline.spi.monitoring.AreaSummary.names;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;

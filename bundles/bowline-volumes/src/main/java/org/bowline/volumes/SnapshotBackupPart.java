@@ -239,8 +239,7 @@ public final class SnapshotBackupPart implements BackupPart, SiteCheck {
                         .map(end -> end.isAfter(time) && end.isBefore(Instant.now()))
                         .orElse(true);
                 if (overlaps && operation.kind().equals("application")) {
-                    throw new RefusedException(
-                            BackupPart.BUSY, "\"" + operation.title() + "\" ran during the backup");
+                    throw new RefusedException(BackupPart.BUSY, "\"" + operation.title() + "\" ran during the backup");
                 }
             }
         }

@@ -1,10 +1,10 @@
 package org.bowline.volumes;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;

@@ -1,6 +1,5 @@
 package org.bowline.volumes;
 
-import org.bowline.volumes.state.Job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.volumes.TestCluster.A;
 import static org.bowline.volumes.TestCluster.B;
@@ -20,6 +19,7 @@ import org.bowline.volumes.VolumeStatus.State;
 import org.bowline.volumes.control.VolumeIndex;
 import org.bowline.volumes.control.VolumeIndex.Fault;
 import org.bowline.volumes.control.VolumeIndex.Use;
+import org.bowline.volumes.state.Job;
 import org.bowline.volumes.state.Snapshot;
 import org.bowline.volumes.state.Snapshot.Source;
 import org.bowline.volumes.state.SnapshotRefusals;
@@ -75,7 +75,10 @@ class ProtectionTest {
         assertThat(protection.status(restore).state()).isEqualTo(State.UNAVAILABLE);
         assertThat(protection.status(restore).problem()).isEmpty();
         assertThat(protection.status(restore.with(List.of())).problem()).isPresent();
-        assertThat(protection.status(Job.replace(Job.Type.REBIND, "shop", items)).problem()).isPresent();
+        assertThat(protection
+                        .status(Job.replace(Job.Type.REBIND, "shop", items))
+                        .problem())
+                .isPresent();
     }
 
     @Test

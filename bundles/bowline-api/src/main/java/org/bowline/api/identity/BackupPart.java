@@ -1,12 +1,12 @@
 package org.bowline.api.identity;
 
-import org.bowline.api.RefusalType;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.api.RefusalType;
 import org.osgi.annotation.versioning.ConsumerType;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -137,7 +137,8 @@ public interface BackupPart {
 
     /**
      * Called once the site backup of the last {@link #write} has been written to its end, and has been verified if it
-     * is a scheduled one. It is not called for a file that is known to be on this host's own disk. May block on the group's commit. A failure is logged, and does not fail the backup.
+     * is a scheduled one. It is not called for a file that is known to be on this host's own disk. May block on the
+     * group's commit. A failure is logged, and does not fail the backup.
      *
      * @since 1.8
      */

@@ -1,6 +1,5 @@
 package org.bowline.applications.helm;
 
-import org.bowline.kubernetes.client.api.HelmAnnotations;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 
 /**
  * A Secret with passwords in a release's namespace. A chart that generates passwords usually keeps them with a

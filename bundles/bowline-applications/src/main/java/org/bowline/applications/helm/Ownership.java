@@ -1,8 +1,8 @@
 package org.bowline.applications.helm;
 
-import org.bowline.kubernetes.client.api.HelmAnnotations;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.bowline.applications.model.ReleaseName;
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 
 /** The label and the annotations by which Helm recognises an object of a release. A missing one is empty. */
 public record Ownership(String manager, String release, String namespace) {
@@ -29,6 +29,12 @@ public record Ownership(String manager, String release, String namespace) {
     /** Returns the label and the annotations, as part of a sentence. */
     public String describe() {
         return "the label %s=%s and the annotations %s=%s and %s=%s"
-                .formatted(MANAGER, manager, HelmAnnotations.RELEASE_NAME, release, HelmAnnotations.RELEASE_NAMESPACE, namespace);
+                .formatted(
+                        MANAGER,
+                        manager,
+                        HelmAnnotations.RELEASE_NAME,
+                        release,
+                        HelmAnnotations.RELEASE_NAMESPACE,
+                        namespace);
     }
 }

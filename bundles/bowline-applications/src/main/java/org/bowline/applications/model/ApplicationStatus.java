@@ -1,12 +1,12 @@
 package org.bowline.applications.model;
 
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bowline.api.Reason;
 import org.bowline.spi.monitoring.SharedCause;
 

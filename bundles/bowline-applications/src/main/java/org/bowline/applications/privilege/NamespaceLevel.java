@@ -1,6 +1,5 @@
 package org.bowline.applications.privilege;
 
-import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -15,6 +14,7 @@ import org.bowline.applications.helm.Ownership;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import org.bowline.kubernetes.client.api.PodSecurity;
 
 /**

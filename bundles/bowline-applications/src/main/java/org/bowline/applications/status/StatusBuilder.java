@@ -1,6 +1,5 @@
 package org.bowline.applications.status;
 
-import org.bowline.applications.model.ApplicationStatus.Link;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.bowline.applications.helm.Revision;
 import org.bowline.applications.model.Action;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ApplicationStatus.Health;
+import org.bowline.applications.model.ApplicationStatus.Link;
 import org.bowline.applications.model.ApplicationStatus.Workload;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Task;

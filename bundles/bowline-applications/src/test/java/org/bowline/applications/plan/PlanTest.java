@@ -173,6 +173,10 @@ class PlanTest {
         assertThat(plan(builder).missing())
                 .hasSize(refusals)
                 .allMatch(one -> one.reason().is(ApplicationRefusals.NEEDS_START));
+        assertThat(section(plan(builder, workload), "Starts"))
+                .singleElement()
+                .asString()
+                .contains(kind, "db");
     }
 
     @Test

@@ -47,7 +47,9 @@ class ValuesTest {
                 {"properties": {"password": {"type": "string"}, "secrets": {"type": "array"}, "user": {"type": "string"}}}
                 """, BUDGET);
 
-        assertThat(values("{password: null, user: null, automountServiceAccountToken: null}").secretPointers()).containsExactly("/password");
+        assertThat(values("{password: null, user: null, automountServiceAccountToken: null}")
+                        .secretPointers())
+                .containsExactly("/password");
         assertThat(schema.all()).containsExactly("/password");
     }
 

@@ -1,6 +1,5 @@
 package org.bowline.volumes.control;
 
-import org.bowline.api.identity.BackupPart;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.bowline.base.operation.Run;
 import org.bowline.volumes.control.VolumeIndex.Fault;
@@ -241,8 +241,7 @@ public final class BackupSelection {
                 String advice = run.finished() || run.state().isDecided()
                         ? "ran during the backup"
                         : "is running. If you cannot wait for it, run op:cancel " + run.id();
-                throw new RefusedException(
-                        BackupPart.BUSY, "\"" + run.state().title() + "\" " + advice);
+                throw new RefusedException(BackupPart.BUSY, "\"" + run.state().title() + "\" " + advice);
             }
         }
     }

@@ -1,6 +1,5 @@
 package org.bowline.driver.kubernetes.drain;
 
-import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -25,6 +24,7 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.status.WorkloadRules;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 
 /** Decides which pods leave a node, and what that means for their workloads. All methods are pure functions. */
 record DrainRules(ClusterState state, List<KubernetesAccess.Node> nodes) {

@@ -1,7 +1,5 @@
 package org.bowline.driver.kubernetes.status;
 
-import java.util.Comparator;
-import org.bowline.kubernetes.client.api.HelmAnnotations;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -16,6 +14,7 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +27,7 @@ import org.bowline.driver.kubernetes.client.KubernetesObjects;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.status.KubernetesStatus.Workload;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.kubernetes.client.api.HelmAnnotations;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the state of the workloads and of their Services. */
