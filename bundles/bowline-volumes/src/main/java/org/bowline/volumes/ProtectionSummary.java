@@ -75,9 +75,12 @@ final class ProtectionSummary {
 
     /** The reason comes first, because the Overview shortens a long text. */
     private static String describe(List<VolumeStatus> affected) {
-        String claims = names(affected.stream().map(VolumeStatus::claim).toList());
-        List<String> notes =
-                affected.stream().map(VolumeStatus::note).distinct().toList();
-        return notes.size() == 1 && !notes.get(0).isEmpty() ? notes.get(0) + " (" + claims + ")" : claims;
+        String note = affected.get(0).note();
+        boolean allExplained = affected.stream().noneMatch(volume -> volume.note().isEmpty());
+        List<String> claims = affected.stream()
+                .filter(volume -> !allExplained || volume.note().equals(note))
+                .map(VolumeStatus::claim)
+                .toList();
+        return allExplained ? note + " (" + names(claims) + ")" : names(claims);
     }
 }
