@@ -15,7 +15,7 @@ import { ConfigureDialog, DeployDialog } from './Deploy';
 import { Events, History } from './History';
 import { FailureLogButton, Logs, Notes } from './Logs';
 import { Overview, Pods } from './Overview';
-import { RollbackDialog, SwitchDialog, UninstallDialog } from './Plan';
+import { SwitchDialog, UninstallDialog } from './Plan';
 
 /** The first tab has no query parameter. Other modules rely on that to add their cards to it. */
 const TABS: [name: string, title: string, component: (props: Props) => ComponentChildren][] = [
@@ -47,7 +47,11 @@ export function Details({ page, application, notices }: Props & { notices: Compo
             <strong>The last operation failed</strong>
             <p style={{ whiteSpace: 'pre-wrap', marginBottom: '8px' }}>{sentence(lastFailure)}</p>
             <div class="app-row">
-              {application.unreverted && <RollBackFailure {...props} />}
+              {application.unreverted && (
+                <Link class="button primary" href={pagePath(id, 'history')}>
+                  Choose a revision to roll back to
+                </Link>
+              )}
               <FailureLogButton {...props} text="Show the saved log" />
             </div>
           </Notice>
@@ -62,16 +66,6 @@ export function Details({ page, application, notices }: Props & { notices: Compo
       </nav>
       <Content {...props} />
     </>
-  );
-}
-
-function RollBackFailure({ page, application }: Props) {
-  const { revision, version } = application;
-  const open = () => page.open(<RollbackDialog {...{ page, application, revision }} />);
-  return (
-    <Button kind="primary" icon="undo" reason={whyBlocked(page, application)} onClick={open}>
-      Roll back to {version}
-    </Button>
   );
 }
 
