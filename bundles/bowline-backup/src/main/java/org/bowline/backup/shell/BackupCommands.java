@@ -91,12 +91,15 @@ public final class BackupCommands {
             List<String> gaps = new ArrayList<>();
             if (output == null) {
                 gaps.addAll(backups.write(scope, out.binary(), out.actor()));
+                if (!thisHost) {
+                    out.warn("Store the backup outside this host. The protection of the volumes now counts on it.");
+                }
             } else {
                 Path file = file(output);
                 write(out, output, bytes -> gaps.addAll(backups.writeFile(scope, file, bytes, out.actor())));
                 if (!backups.isOnOtherDisk(file.resolveSibling("."))) {
                     out.warn("The file is on this host's own disk, and would be lost with it. Copy it elsewhere."
-                            + (thisHost ? "" : " It does not count towards the protection of the volumes."));
+                            + (thisHost ? "" : " To protect the volumes, write one to another disk, or download one."));
                 }
             }
             gaps.forEach(out::warn);
