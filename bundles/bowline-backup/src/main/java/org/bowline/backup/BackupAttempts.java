@@ -120,7 +120,11 @@ public final class BackupAttempts implements Operations {
         return track(scope, counter -> writer.write(counter.apply(out)), gaps -> gaps);
     }
 
-    /** @param gapsOf returns what is missing or outdated in the result */
+    /**
+     * Does not keep a scheduled backup that has only been postponed.
+     *
+     * @param gapsOf returns what is missing or outdated in the result
+     */
     <T> T track(BackupScope scope, Work<T> work, Function<T, List<String>> gapsOf) throws IOException {
         Tracked attempt = new Tracked(scope);
         attempts.add(0, attempt);
@@ -133,6 +137,9 @@ public final class BackupAttempts implements Operations {
             return result;
         } catch (IOException e) {
             failure = describe(e);
+            if (scope.isPostponedBy(e)) {
+                attempts.remove(attempt);
+            }
             throw e;
         } finally {
             attempt.changed = Instant.now();

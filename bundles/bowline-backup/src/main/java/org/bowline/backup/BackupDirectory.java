@@ -58,8 +58,8 @@ record BackupDirectory(Path path, String series) {
      * Writes a backup. The oldest ones are deleted only once it has been read back, and the last complete one is always
      * kept.
      *
-     * @param repeat whether the backup replaces the newest one, which is incomplete. It is then discarded unless it is
-     *     complete, so that repeated attempts expire nothing
+     * @param repeat whether the backup repeats an incomplete one. It is then discarded unless it is complete, and
+     *     expires nothing
      */
     Added add(int keep, boolean repeat, AtomicFiles.Content content, Verifier verifier) throws IOException {
         String prefix =
@@ -91,28 +91,21 @@ record BackupDirectory(Path path, String series) {
         } finally {
             Files.deleteIfExists(partial);
         }
-        for (String name : expired(old, keep, repeat, added)) {
-            Files.delete(path.resolve(name));
+        if (!repeat) {
+            expire(old, keep, added);
         }
         return added;
     }
 
     /** @param old the backups before the added one, newest first */
-    private static List<String> expired(List<String> old, int keep, boolean repeat, Added added) {
-        List<String> replaced = old.stream()
-                .limit(repeat ? 1 : 0)
-                .filter(BackupDirectory::isIncomplete)
-                .toList();
-        List<String> expired = new ArrayList<>(replaced);
-        old.stream().skip(replaced.size() + keep - 1L).forEach(expired::add);
+    private void expire(List<String> old, int keep, Added added) throws IOException {
+        List<String> expired = new ArrayList<>(old.stream().skip(keep - 1L).toList());
         if (!added.gaps().isEmpty()) {
-            old.stream().filter(name -> !isIncomplete(name)).findFirst().ifPresent(expired::remove);
+            old.stream().filter(name -> !name.contains(INCOMPLETE)).findFirst().ifPresent(expired::remove);
         }
-        return expired;
-    }
-
-    static boolean isIncomplete(String name) {
-        return name.contains(INCOMPLETE);
+        for (String name : expired) {
+            Files.delete(path.resolve(name));
+        }
     }
 
     /** Makes the next read come from the disk. Java has no posix_fadvise, which GNU dd calls for these arguments. */

@@ -1,5 +1,7 @@
 package org.bowline.backup;
 
+import org.bowline.api.RefusedException;
+import java.io.IOException;
 import org.bowline.api.identity.BackupPart;
 
 /** What a backup includes. */
@@ -14,7 +16,7 @@ public enum BackupScope {
     AVAILABLE_SITE,
     /** Like {@link #AVAILABLE_SITE}, for a backup that no user has requested. */
     SCHEDULED_SITE,
-    /** Like {@link #SITE}, for a backup that replaces an incomplete scheduled one. */
+    /** Like {@link #SITE}, for a backup that follows an incomplete scheduled one. */
     REPEATED_SITE;
 
     public static BackupScope site(boolean allowIncomplete) {
@@ -27,6 +29,15 @@ public enum BackupScope {
 
     boolean isScheduled() {
         return this == SCHEDULED_SITE || this == REPEATED_SITE;
+    }
+
+    /**
+     * Returns whether an error only means that a scheduled backup has to wait, which is not a problem until it is
+     * overdue. It waits for other operations, and a repetition also for the volumes that the last backup lacks.
+     */
+    boolean isPostponedBy(IOException cause) {
+        return cause instanceof RefusedException refused
+                && (this == REPEATED_SITE || (this == SCHEDULED_SITE && refused.refusal().equals(BackupPart.BUSY)));
     }
 
     boolean allowsGaps() {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param destination {@code HOST:DIRECTORY}; empty if there is no schedule
  * @param writer the host that had the destination's host name, so that the schedule can follow it
  * @param time when the file's backup began; null before the first one
- * @param failure why the file is incomplete, or why a later attempt has failed; otherwise empty
+ * @param gaps what is missing or outdated in the file; empty if it is complete
+ * @param failure why a later attempt has failed; otherwise empty
  */
 record LastBackup(
         String destination,
@@ -22,34 +23,30 @@ record LastBackup(
         @Nullable Instant time,
         String file,
         @Nullable Instant verified,
+        String gaps,
         String failure) {
     LastBackup by(HostId host) {
-        return new LastBackup(destination, host, time, file, verified, failure);
+        return new LastBackup(destination, host, time, file, verified, gaps, failure);
     }
 
     LastBackup withoutSchedule() {
-        return new LastBackup("", null, time, file, verified, "");
+        return new LastBackup("", null, time, file, verified, "", "");
     }
 
-    /**
-     * Returns the record after a failed attempt. A backup that only meets another operation is not a problem until it
-     * is overdue, and a failed repetition must not hide what the last file lacks.
-     */
+    /** Returns the record after a failed attempt. */
     LastBackup after(BackupScope attempt, IOException cause) {
-        boolean busy =
-                cause instanceof RefusedException refused && refused.refusal().equals(BackupPart.BUSY);
-        if (busy || attempt == BackupScope.REPEATED_SITE) {
-            return this;
-        }
-        String reason = "The site backup to %s failed. %s".formatted(destination, BackupAttempts.describe(cause));
-        return new LastBackup(destination, writer, time, file, verified, reason);
+        String reason = attempt.isPostponedBy(cause)
+                ? ""
+                : "The site backup to %s failed. %s".formatted(destination, BackupAttempts.describe(cause));
+        return new LastBackup(destination, writer, time, file, verified, gaps, reason);
+    }
+
+    /** Returns what is wrong, or an empty string. */
+    String problem() {
+        return failure.isEmpty() && !gaps.isEmpty() ? "The last site backup is incomplete. " + gaps : failure;
     }
 
     boolean isOlderThan(Duration age) {
         return time == null || Duration.between(time, Instant.now()).abs().compareTo(age) > 0;
-    }
-
-    boolean isIncomplete() {
-        return BackupDirectory.isIncomplete(file);
     }
 }

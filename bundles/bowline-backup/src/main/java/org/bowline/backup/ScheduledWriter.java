@@ -41,9 +41,8 @@ final class ScheduledWriter {
         Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         BackupDirectory.Added added = backups.parts.runSiteBackup(() -> writeVerified(scope, directory, values));
         Instant verified = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        String problem =
-                added.gaps().isEmpty() ? "" : "The last site backup is incomplete. " + String.join(" ", added.gaps());
-        return new LastBackup(last.destination(), last.writer(), start, added.name(), verified, problem);
+        String gaps = String.join(" ", added.gaps());
+        return new LastBackup(last.destination(), last.writer(), start, added.name(), verified, gaps, "");
     }
 
     /** The agent has none of the user's private keys, so it reads the file back with a key that it then discards. */

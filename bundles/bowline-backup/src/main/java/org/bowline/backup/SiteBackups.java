@@ -63,6 +63,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             "Wait until this host is Synced, or use another control-plane node.");
     private static final String KEY = "last";
     private static final Duration INTERVAL = Duration.ofMinutes(1);
+    private static final int PAUSE_FACTOR = 5; // times the last attempt, so that repetitions cannot occupy the host
 
     private final Backups backups;
     private final Settings settings;
@@ -224,7 +225,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 .map(Entry::value)
                 .map(last -> destination.isEmpty() ? last.withoutSchedule() : last)
                 .filter(last -> last.destination().equals(destination))
-                .orElse(new LastBackup(destination, null, null, "", null, ""));
+                .orElse(new LastBackup(destination, null, null, "", null, "", ""));
     }
 
     /** Does not block. */
@@ -238,8 +239,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 && Collections.disjoint(writers, group.view().voters())) {
             problem = "Site backups are scheduled on %s, which is not %s. Change the schedule's host"
                     .formatted(values.host(), writers.isEmpty() ? "a host of this site" : "a leader");
-        } else if (!last.failure().isEmpty()) {
-            problem = last.failure();
+        } else if (!last.problem().isEmpty()) {
+            problem = last.problem();
         } else if (!last.destination().isEmpty() && isOverdue(values.schedule(), time)) {
             problem = "No site backup has been written to " + last.destination()
                     + (last.time() == null ? " yet" : " since " + last.time());
@@ -277,7 +278,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                         new Reason(
                                 problem,
                                 "Check the backup's host and disk, and the Volumes page."
-                                        + " A failed or incomplete backup is repeated automatically, at least once an hour."),
+                                        + " A failed or incomplete backup is repeated automatically, usually within an hour."),
                         "/backups",
                         false,
                         true))
@@ -343,12 +344,18 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         LastBackup last = last(values);
         boolean due = last.isOlderThan(values.interval());
         Backoff backoff = due ? retry : repeat;
-        if (!(due || last.isIncomplete()) || !backoff.isDue()) {
+        boolean needed = due || !last.gaps().isEmpty();
+        if (!needed || !backoff.isDue()) {
             return;
         }
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
         backoff.recordFailure();
+        long start = System.nanoTime();
         LastBackup next = attempt(due ? BackupScope.SCHEDULED_SITE : BackupScope.REPEATED_SITE, values, last);
+        Duration pause = Duration.ofNanos(System.nanoTime() - start).multipliedBy(PAUSE_FACTOR);
+        if (pause.compareTo(repeat.remaining()) > 0) {
+            repeat.pauseFor(pause);
+        }
         if (!next.equals(last)) {
             group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, next)));
         }
@@ -363,7 +370,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             LastBackup next = writer.write(scope, directory, values, last);
             retry.reset();
             repeat.reset();
-            repeat.recordFailure();
+            repeat.recordFailure(); // the cause of a gap needs time to disappear
             LOG.info("Wrote the site backup {} to {}", next.file(), values.directory());
             return next;
         } catch (IOException e) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupScheduleTest {
-    private static final LastBackup NEVER = new LastBackup("edge-1:/mnt/usb", null, null, "", null, "");
+    private static final LastBackup NEVER = new LastBackup("edge-1:/mnt/usb", null, null, "", null, "", "");
 
     private final MemorySettings settings = new MemorySettings();
 
@@ -198,7 +198,7 @@ class BackupScheduleTest {
     void aScheduleThatIsTurnedOffStillShowsItsLastBackup() throws IOException {
         set("directory", "");
         Instant time = Instant.now().minus(Duration.ofHours(3));
-        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "The disk is full");
+        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "", "The disk is full");
         machine.group.commit(Commit.of(
                 Actor.SYSTEM,
                 machine.group.slice("site-backup", LastBackup.class).put("last", last)));
@@ -343,34 +343,37 @@ class BackupScheduleTest {
     }
 
     @Test
-    void anIncompleteBackupIsReplacedOnceACompleteOneIsPossible(@TempDir Path disk) throws IOException {
+    void anIncompleteBackupIsRepeatedOnceACompleteOneIsPossible(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "series");
         BackupSettings.Values values = BackupSettings.Values.read(settings);
         String older = writeScheduled(disk);
         BackupPart lost = new Volumes(false);
         machine.backups.parts.add(lost);
         LastBackup incomplete = site.writer.write(BackupScope.SCHEDULED_SITE, directory, values, NEVER);
-        assertThat(incomplete.isIncomplete()).isTrue();
+        assertThat(incomplete.problem()).contains("incomplete", "shop/data");
 
         assertThatThrownBy(() -> site.writer.write(BackupScope.REPEATED_SITE, directory, values, incomplete))
                 .hasMessageContaining("unavailable");
         assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, incomplete.file());
+        assertThat(site.status().attempts()).extracting(BackupAttempt::state).containsOnly(BackupAttempt.State.WRITTEN);
 
         machine.backups.parts.remove(lost);
         machine.backups.parts.add(new Volumes(true));
         LastBackup complete = site.writer.write(BackupScope.REPEATED_SITE, directory, values, incomplete);
-        assertThat(complete.failure()).isEmpty();
-        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, complete.file());
+        assertThat(complete.problem()).isEmpty();
+        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, incomplete.file(), complete.file());
     }
 
     @Test
-    void neitherAnotherOperationNorAFailedRepetitionIsRecordedAsAFailure() {
+    void aBackupThatOnlyHasToWaitHasNotFailed() {
         IOException busy = new RefusedException(BackupPart.BUSY, "A move is running");
+        IOException lost = new RefusedException(Refusal.NOT_FOUND, "shop/data is unavailable");
         IOException full = new IOException("The disk is full");
 
-        assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, busy)).isEqualTo(NEVER);
-        assertThat(NEVER.after(BackupScope.REPEATED_SITE, full)).isEqualTo(NEVER);
-        assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, full).failure()).contains("The disk is full");
+        assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, busy).problem()).isEmpty();
+        assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, lost).problem()).contains("shop/data");
+        assertThat(NEVER.after(BackupScope.REPEATED_SITE, lost).problem()).isEmpty();
+        assertThat(NEVER.after(BackupScope.REPEATED_SITE, full).problem()).contains("The disk is full");
     }
 
     @Test

@@ -258,18 +258,17 @@ class SiteBackupTest {
     }
 
     @Test
-    void repeatingAnIncompleteBackupExpiresNoCompleteOne(@TempDir Path disk) throws IOException {
+    void repeatingAnIncompleteBackupExpiresNothing(@TempDir Path disk) throws IOException {
         BackupDirectory directory = new BackupDirectory(disk, "group");
-        String older =
-                directory.add(2, false, out -> out.write(1), in -> List.of()).name();
-        directory.add(2, false, out -> out.write(1), in -> List.of("gap"));
+        directory.add(1, false, out -> out.write(1), in -> List.of());
+        directory.add(1, false, out -> out.write(1), in -> List.of("gap"));
 
-        assertThatThrownBy(() -> directory.add(2, true, out -> out.write(1), in -> List.of("gap")))
+        assertThatThrownBy(() -> directory.add(1, true, out -> out.write(1), in -> List.of("gap")))
                 .hasMessageContaining("still incomplete");
-        String repeated =
-                directory.add(2, true, out -> out.write(1), in -> List.of()).name();
+        assertThat(disk.toFile().list()).hasSize(2);
 
-        assertThat(disk.toFile().list()).containsExactlyInAnyOrder(older, repeated);
+        directory.add(1, true, out -> out.write(1), in -> List.of());
+        assertThat(disk.toFile().list()).hasSize(3);
     }
 
     @Test
