@@ -35,6 +35,9 @@ record LastBackup(
 
     /** Returns the record after a failed attempt. */
     LastBackup after(BackupScope attempt, IOException cause) {
+        if (attempt == BackupScope.SCHEDULED_SITE && attempt.isPostponedBy(cause)) {
+            return this; // an earlier failure stays, because nothing has been written since
+        }
         String reason = attempt.isPostponedBy(cause)
                 ? ""
                 : "The site backup to %s failed. %s".formatted(destination, BackupAttempts.describe(cause));

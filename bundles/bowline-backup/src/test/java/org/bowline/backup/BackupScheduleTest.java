@@ -371,6 +371,8 @@ class BackupScheduleTest {
         IOException full = new IOException("The disk is full");
 
         assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, busy).problem()).isEmpty();
+        LastBackup failed = NEVER.after(BackupScope.SCHEDULED_SITE, full);
+        assertThat(failed.after(BackupScope.SCHEDULED_SITE, busy)).isEqualTo(failed);
         assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, lost).problem()).contains("shop/data");
         assertThat(NEVER.after(BackupScope.REPEATED_SITE, lost).problem()).isEmpty();
         assertThat(NEVER.after(BackupScope.REPEATED_SITE, full).problem()).contains("The disk is full");
