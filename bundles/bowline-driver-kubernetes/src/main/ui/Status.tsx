@@ -27,13 +27,21 @@ const HEALTH: Record<Status['health'], [Tone, string]> = {
   down: ['bad', 'Down'],
 };
 
+/** A node that takes too long to start is no longer `starting`. */
+const onlyStarting = ({ health, problems }: Status, { nodes }: ClusterDetails) =>
+  health === 'degraded' &&
+  problems.every(({ code }) => code === 'node-not-ready') &&
+  nodes.some(({ state }) => state === 'starting') &&
+  nodes.every(({ state }) => state === 'starting' || state === 'running');
+
 export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails; controlPlane: boolean }) {
   const { status, failed, stale } = useStatus<Status>('/cluster/status');
   const notAdmin = useRole('admin');
   const notDeployer = useRole('deployer');
   const forming = isForming(cluster);
   const shade = shadeOf(cluster, stale);
-  const [tone, text]: [Tone, string] = forming
+  const starting = status !== null && !stale && onlyStarting(status, cluster);
+  const [tone, text]: [Tone, string] = forming || starting
     ? ['busy', 'Starting']
     : status && !stale
       ? HEALTH[status.health]
@@ -64,7 +72,8 @@ export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails;
       {!forming && <ProblemNotice problem={failed} />}
       {!status && !failed && <Loading text="Reading the status" />}
       {status && stale && <Notice kind="warn">The current state is unknown. This is the last known state.</Notice>}
-      {status && !forming && <Problems status={status} />}
+      {status && !forming && starting && <Notice kind="info">{sentence(status.problems[0].detail)}</Notice>}
+      {status && !forming && !starting && <Problems status={status} />}
       {status && <Facts status={status} stale={stale} />}
       {status && status.workloads.length > 0 && <Workloads status={status} shade={shade} />}
     </Card>

@@ -1,13 +1,18 @@
 package org.bowline.applications.status;
 
+import org.jspecify.annotations.Nullable;
 import org.bowline.api.Reason;
 import org.bowline.applications.values.Redactor;
 import org.bowline.spi.monitoring.SharedCause;
 
-/** A reason why an application is not healthy. The text may still contain secrets. */
-record Cause(Rank rank, String reason, String fix, boolean isLostHost) {
+/**
+ * A reason why an application is not healthy. The text may still contain secrets.
+ *
+ * @param shared null if the cause affects only this application
+ */
+record Cause(Rank rank, String reason, String fix, @Nullable SharedCause shared) {
     Cause(Rank rank, String reason, String fix) {
-        this(rank, reason, fix, false);
+        this(rank, reason, fix, null);
     }
 
     /** The kinds of causes, with those that most often cause the others first. */
@@ -25,12 +30,12 @@ record Cause(Rank rank, String reason, String fix, boolean isLostHost) {
                 host + " is unreachable" + consequence,
                 "Check the power and the network of " + host
                         + ". If it is lost for good, replace the node, or restore its volumes and remove it.",
-                true);
+                SharedCause.LOST_HOST);
     }
 
     Reason redacted(Redactor redactor) {
         String detail = redactor.apply(reason);
-        return isLostHost ? SharedCause.LOST_HOST.reason(detail, fix) : new Reason(detail, fix);
+        return shared == null ? new Reason(detail, fix) : shared.reason(detail, fix);
     }
 
     /** Returns whether the pod itself is broken, as opposed to slow or on a lost host. */

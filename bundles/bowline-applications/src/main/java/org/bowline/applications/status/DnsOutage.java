@@ -1,5 +1,6 @@
 package org.bowline.applications.status;
 
+import org.bowline.spi.monitoring.SharedCause;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
@@ -24,7 +25,7 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
     private static final int MAX_NAMES = 3;
     private static final Duration JOIN_TIME = Duration.ofMinutes(5);
 
-    /** Returns the site's problem. A node without pods causes no outage, and one that is joining is no problem. */
+    /** Returns the site's problem. A node without applications causes no outage, and a joining one no problem. */
     Optional<Finding> finding(Instant now) {
         List<Node> affected =
                 withoutDns().stream().filter(node -> !isJoining(node, now)).toList();
@@ -32,7 +33,10 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
             return Optional.empty();
         }
         boolean everywhere = nodes.stream().allMatch(node -> node.lost() || affected.contains(node));
-        boolean outage = everywhere || !hosting(objects.pods().all(), affected).isEmpty();
+        List<Pod> ofApplications = objects.pods().all().stream()
+                .filter(pod -> !NAMESPACE.equals(pod.getMetadata().getNamespace()))
+                .toList();
+        boolean outage = everywhere || !hosting(ofApplications, affected).isEmpty();
         return Optional.of(new Finding("kubernetes", reason(affected), "/cluster", outage));
     }
 
@@ -47,7 +51,7 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
             return Optional.empty();
         }
         Reason reason = reason(affected);
-        return Optional.of(new Cause(Cause.Rank.NETWORK, reason.detail(), reason.fix()));
+        return Optional.of(new Cause(Cause.Rank.NETWORK, reason.detail(), reason.fix(), SharedCause.NODE_NOT_READY));
     }
 
     /** A node is joining while it is new or has just booted, and no application's pod is ready on it. */
@@ -110,7 +114,7 @@ record DnsOutage(ClusterState objects, List<Node> nodes) {
         String hosts = affected.size() > MAX_NAMES
                 ? affected.size() + " hosts"
                 : affected.stream().map(Node::hostName).collect(Collectors.joining(", "));
-        return new Reason(
+        return SharedCause.NODE_NOT_READY.reason(
                 "Cluster DNS is down on " + hosts + ": CoreDNS is not ready, so pods there cannot resolve names",
                 "If it does not recover, check the Cluster page or cluster:status, and read the log:"
                         + " bowline kubectl logs -n kube-system -l k8s-app=kube-dns");

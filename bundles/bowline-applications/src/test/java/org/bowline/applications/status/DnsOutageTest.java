@@ -108,6 +108,7 @@ class DnsOutageTest {
         dns("b", STARTING);
         pod("shop", "web", "a", READY);
         pod("shop", "report", "b", "{phase: Succeeded}");
+        pod("kube-system", "traefik", "b", READY);
         assertThat(status().health()).isEqualTo(Health.HEALTHY);
         assertThat(finding()).map(Finding::outage).contains(false);
 

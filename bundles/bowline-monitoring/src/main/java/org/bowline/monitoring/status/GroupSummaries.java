@@ -52,14 +52,14 @@ final class GroupSummaries {
                         State.WARNING,
                         "%d unhealthy",
                         "A health check fails on "),
-                rule(shouldRun.and(content("not-synced")), State.WARNING, "%d not synced", "Content is missing on "),
+                rule(content("not-synced").and(host -> !restarting.contains(host.id())), State.WARNING, "%d not synced", "Content is missing on "),
                 rule(host -> host.clock().isPresent(), State.WARNING, "Clocks differ", "The clock is off on "),
                 rule(
                         host -> !host.version().equals(version),
                         updating ? State.BUSY : State.WARNING,
                         "Versions differ",
                         "Another version of Bowline runs on "),
-                rule(isRestarting, State.BUSY, "%d restarting", "Waiting for "),
+                rule(isRestarting.or(content("not-synced")), State.BUSY, "%d restarting", "Waiting for "),
                 rule(content("syncing"), State.BUSY, "Syncing", "Content is being copied to "));
     }
 

@@ -35,11 +35,12 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         List<Incident> incidents = new ArrayList<>();
         List<Finding> rest = new ArrayList<>(findings);
         unreachableHosts(rest).ifPresent(incidents::add);
+        startingNodes(rest).ifPresent(incidents::add);
         Optional<Incident> ofNodes = kubernetes(rest).or(this::failedNodes); // the driver knows more
         ofNodes.ifPresent(incidents::add);
         unreadableState(rest).ifPresent(incidents::add);
         stoppedRollout().ifPresent(incidents::add);
-        unhealthyHosts(ofNodes.isPresent()).ifPresent(incidents::add);
+        unhealthyHosts(ofNodes.isPresent() || planned.lacksMajority()).ifPresent(incidents::add);
         incidents.addAll(separately(rest));
         incidents.sort(Comparator.comparing(incident -> !incident.outage()));
         return incidents;
@@ -70,6 +71,44 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
                 true));
     }
 
+    /** Takes what a node causes while it is starting. That is an incident only if something is down. */
+    private Optional<Incident> startingNodes(List<Finding> rest) {
+        List<ClusterView.Node> starting = planned.starting();
+        if (starting.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Finding> outages = take(rest, this::followsFromStartingNode).stream()
+                .filter(Finding::outage)
+                .toList();
+        if (outages.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = names(starting.stream().map(ClusterView.Node::name).toList());
+        return Optional.of(new Incident(
+                "starting-nodes",
+                names + (starting.size() == 1 ? " is starting" : " are starting"),
+                "",
+                summarise(outages),
+                "This can take a few minutes. No action is needed unless a node fails.",
+                "/cluster",
+                "Show the nodes",
+                true));
+    }
+
+    private boolean followsFromStartingNode(Finding finding) {
+        if (needsKubernetes(finding)) {
+            return findings.stream().anyMatch(other -> isKubernetes(other) && other.outage() && isNotReady(other));
+        }
+        // A host that has just returned has not reported to all modules yet, and a reboot moves its pods.
+        return isNotReady(finding)
+                || SharedCause.LOST_HOST.explains(finding.reason())
+                || (!finding.alert() && !planned.restarting().isEmpty());
+    }
+
+    private static boolean isNotReady(Finding finding) {
+        return SharedCause.NODE_NOT_READY.explains(finding.reason());
+    }
+
     /** Takes the driver's finding with its effects, and drops it if it only describes a planned change. */
     private Optional<Incident> kubernetes(List<Finding> rest) {
         Optional<Finding> found = take(rest, Incidents::isKubernetes).stream().findFirst();
@@ -79,7 +118,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         Finding cause = found.get();
         if (cause.outage()) {
             String text = cause.reason().detail();
-            Predicate<Finding> hasSameCause = one -> one.reason().detail().contains(text);
+            Predicate<Finding> hasSameCause = one -> one.reason().detail().contains(text) || (isNotReady(cause) && isNotReady(one));
             return Optional.of(incident(cause, take(rest, hasSameCause.or(Incidents::needsKubernetes))));
         }
         if (!cause.alert() && planned.explainsTheNodes()) {
@@ -155,9 +194,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         boolean inCluster = lost.stream().anyMatch(host -> host.role().isPresent());
         Optional<Finding> repair =
                 effects.stream().filter(effect -> !effect.action().isEmpty()).findFirst();
-        String ifLost = repair.isPresent()
-                ? "restore the data on another host"
-                : inCluster ? "replace or remove the node" : "unlink it";
+        String ifLost = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
         List<Finding> shown = effects.stream()
                 .filter(effect -> lost.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
                 .toList();
@@ -172,12 +209,25 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
                 effects.stream().anyMatch(Finding::outage));
     }
 
+    private String howToRemove(boolean inCluster) {
+        if (!inCluster) {
+            return "unlink it";
+        }
+        return planned.lacksMajority()
+                ? "recover the cluster on a remaining control-plane node"
+                : "replace or remove the node";
+    }
+
     /** Such an effect would repeat the title. */
     private static boolean onlyReportsLoss(Finding effect, HostRow host) {
         return effect.reason().detail().startsWith(host.name() + " is unreachable");
     }
 
+    /** Without a majority, the remaining nodes fail as a result. */
     private Optional<Incident> failedNodes() {
+        if (planned.lacksMajority()) {
+            return Optional.empty();
+        }
         List<ClusterView.Node> failed = planned.nodes().stream()
                 .filter(node -> node.state() == NodeState.FAILED)
                 .toList();

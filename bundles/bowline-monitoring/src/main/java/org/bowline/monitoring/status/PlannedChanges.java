@@ -1,5 +1,6 @@
 package org.bowline.monitoring.status;
 
+import org.bowline.api.cluster.NodeRole;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -59,14 +60,42 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
 
     /** Returns whether a node is being changed or restarted, and no other node has a problem. */
     boolean explainsTheNodes() {
-        boolean othersWork = nodes.stream()
+        return othersWork() && nodes.stream().anyMatch(this::isPlanned);
+    }
+
+    /**
+     * Returns the nodes that are being restarted, or are starting for any reason. It is empty if another node has a
+     * problem. A node that takes too long to start fails, which ends this exemption.
+     */
+    List<ClusterView.Node> starting() {
+        if (!othersWork()) {
+            return List.of();
+        }
+        return nodes.stream()
+                .filter(node -> node.state() == NodeState.STARTING || isRestarting(node))
+                .toList();
+    }
+
+    /** Returns whether at least half of the control-plane nodes are unreachable. */
+    boolean lacksMajority() {
+        List<ClusterView.Node> voters = nodes.stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
+                .toList();
+        long away = voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
+        return away > 0 && 2 * away >= voters.size();
+    }
+
+    private boolean othersWork() {
+        return nodes.stream()
                 .filter(node -> !isPlanned(node))
                 .allMatch(node -> node.state() == NodeState.RUNNING || node.state() == NodeState.STARTING);
-        return othersWork && nodes.stream().anyMatch(this::isPlanned);
+    }
+
+    private boolean isRestarting(ClusterView.Node node) {
+        return restarting.contains(node.host()) && node.state() != NodeState.FAILED;
     }
 
     private boolean isPlanned(ClusterView.Node node) {
-        return (clusterIsChanging && CHANGING.contains(node.state()))
-                || (restarting.contains(node.host()) && node.state() != NodeState.FAILED);
+        return (clusterIsChanging && CHANGING.contains(node.state())) || isRestarting(node);
     }
 }

@@ -126,7 +126,7 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
         cluster.map(GroupSummaries::cluster).ifPresent(reported::add);
         ofVoter.map(Summaries::areas).ifPresent(reported::addAll);
         String missing = ofVoter.isPresent() ? NO_MODULE : "No leader responds";
-        boolean allPlanned = incidents.isEmpty() && planned.explainsTheNodes();
+        boolean allPlanned = incidents.isEmpty() && (planned.explainsTheNodes() || !planned.starting().isEmpty());
         List<AreaSummary> areas = Stream.of(Area.values())
                 .map(area -> reported.stream()
                         .filter(summary -> summary.area() == area)
@@ -143,13 +143,14 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
                 .collect(Collectors.toSet());
     }
 
-    /** A node that is down on purpose degrades what runs on it. That is neither an alarm nor healthy. */
+    /** A node that is starting or is down on purpose degrades what runs on it. That is neither an alarm nor healthy. */
     static AreaSummary duringPlannedChange(AreaSummary summary) {
         boolean needsNodes = summary.area() != Area.HOSTS && summary.area() != Area.BACKUPS;
-        return needsNodes && summary.state() == AreaSummary.State.WARNING
-                ? new AreaSummary(
-                        summary.area(), AreaSummary.State.BUSY, summary.figure(), summary.label(), summary.detail())
-                : summary;
+        if (!needsNodes || summary.state() != AreaSummary.State.WARNING) {
+            return summary;
+        }
+        String label = summary.area() == Area.CLUSTER ? "Starting" : summary.label();
+        return new AreaSummary(summary.area(), AreaSummary.State.BUSY, summary.figure(), label, summary.detail());
     }
 
     private Summaries local() {

@@ -1,5 +1,6 @@
 package org.bowline.monitoring.status;
 
+import static org.bowline.spi.monitoring.SharedCause.NODE_NOT_READY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -102,11 +103,15 @@ class IncidentsTest {
     }
 
     private static ClusterView.Node node(HostId host, String name, ClusterView.NodeState state) {
+        return node(host, name, NodeRole.WORKER, state);
+    }
+
+    private static ClusterView.Node node(HostId host, String name, NodeRole role, ClusterView.NodeState state) {
         return new ClusterView.Node(
                 host,
                 name,
                 "192.0.2.1",
-                NodeRole.WORKER,
+                role,
                 state,
                 "kubelet exits",
                 "",
@@ -157,6 +162,41 @@ class IncidentsTest {
                 .hasSize(1);
         assertThat(incidents(HEALTHY, nodes(joining), etcdAlarm)).hasSize(1);
         assertThat(incidents(HEALTHY, nodes(), notStarted)).hasSize(1);
+    }
+
+    @Test
+    void aStartingNodeIsAnIncidentOnlyForAnOutageAndOnlyUntilItFails() {
+        PlannedChanges starting = nodes(node(FakeClusters.BETA, "beta", ClusterView.NodeState.STARTING));
+        Finding kubelet = kubernetes(NODE_NOT_READY.reason("beta: kubelet is starting", ""), false);
+        Finding api = kubernetes(NODE_NOT_READY.reason("beta: etcd is starting", ""), true);
+        Finding flags = kubernetes(new Reason("The new flags were reverted", ""), false);
+
+        assertThat(incidents(HEALTHY, starting, kubelet, VOLUME_LOST)).isEmpty();
+        assertThat(incidents(HEALTHY, starting, api, SHOP_UNKNOWN))
+                .extracting(Incident::title, Incident::effects)
+                .containsExactly(tuple("beta is starting", List.of("beta: etcd is starting", "The shop is unknown")));
+        assertThat(incidents(HEALTHY, starting, flags, OLD_BACKUP)).hasSize(2);
+        assertThat(incidents(HEALTHY, nodes(failedNode("beta")), kubelet)).hasSize(1);
+    }
+
+    @Test
+    void aRebootExcusesWhatIsDegradedButNotWhatIsDown() {
+        ClusterView.Node drained = node(HEALTHY.id(), "beta", ClusterView.NodeState.RUNNING);
+        PlannedChanges reboot = new PlannedChanges(Set.of(HEALTHY.id()), false, List.of(drained));
+        Reason pod = new Reason("A pod is not ready", "");
+
+        assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", false))).isEmpty();
+        assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", true))).hasSize(1);
+    }
+
+    @Test
+    void theNodeThatFailsWithoutAMajorityIsNoSecondIncident() {
+        PlannedChanges noQuorum = nodes(
+                node(FakeClusters.ALPHA, "alpha", NodeRole.CONTROL_PLANE, ClusterView.NodeState.FAILED),
+                node(FakeClusters.BETA, "beta", NodeRole.CONTROL_PLANE, ClusterView.NodeState.AWAY));
+        Finding api = kubernetes(LOST_HOST.reason("The API is unavailable", ""), true);
+
+        assertThat(incidents(LOST, noQuorum, api)).extracting(Incident::title).containsExactly("beta is unreachable");
     }
 
     @Test

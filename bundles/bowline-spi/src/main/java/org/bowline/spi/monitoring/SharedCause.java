@@ -14,7 +14,13 @@ public enum SharedCause {
     /** A linked host is unreachable. */
     LOST_HOST("host-lost", "A host is unreachable"),
     /** The Kubernetes API is unavailable, so the state of whatever runs on it is unknown. */
-    NO_KUBERNETES("kubernetes-unknown", "The state of Kubernetes is unknown");
+    NO_KUBERNETES("kubernetes-unknown", "The state of Kubernetes is unknown"),
+    /**
+     * A part of a node, such as the kubelet or CoreDNS, is not ready. That is expected while the node is starting.
+     *
+     * @since 2.2
+     */
+    NODE_NOT_READY("node-not-ready", "A node is not ready");
 
     private final String code;
     private final String title;

@@ -273,7 +273,7 @@ public final class StatusRules {
                 .filter(daemon -> !report.runs(daemon))
                 .findFirst();
         if (broken.isPresent() || !report.problem().isEmpty()) {
-            return List.of(new Reason(
+            return List.of(SharedCause.NODE_NOT_READY.reason(
                     hostName + ": " + (report.problem().isEmpty() ? "The node has not started" : report.problem()),
                     "If it does not recover, read the log: cluster:logs --component %s %s"
                             .formatted(broken.orElse("kubelet"), hostName)));
@@ -281,7 +281,7 @@ public final class StatusRules {
         List<Reason> problems = new ArrayList<>();
         CheckReport checks = reports.checksOf(node);
         if (!checks.complete() && checks.failure().isEmpty()) {
-            problems.add(new Reason(
+            problems.add(SharedCause.NODE_NOT_READY.reason(
                     "The network of " + hostName + " has not been checked yet",
                     "If that takes more than a minute, read the agent's log on " + hostName + "."));
         }
@@ -292,7 +292,7 @@ public final class StatusRules {
                                 + flags.cause(),
                         FlagReport.FIX)));
         if (objects.isPresent() && !readiness(node, report).equals("Ready")) {
-            problems.add(new Reason(
+            problems.add(SharedCause.NODE_NOT_READY.reason(
                     "The node " + node.name() + " is not Ready",
                     "If it does not recover, run: bowline kubectl describe node " + node.name()));
         }
