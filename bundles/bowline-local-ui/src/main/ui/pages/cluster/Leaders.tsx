@@ -1,7 +1,7 @@
 import { leads, type Cluster } from '../../cluster';
 import { at, sentence } from '../../format';
 import { Notice } from '../../parts/Notice';
-import { nameOf, self, useStore } from '../../store';
+import { leaderLost, nameOf, self, useStore } from '../../store';
 
 /** Lists the cluster's leaders, and warns about an unsafe number of control-plane nodes. */
 export function Leaders({ cluster }: { cluster: Cluster }) {
@@ -22,7 +22,7 @@ export function Leaders({ cluster }: { cluster: Cluster }) {
   const onlyLeader = here && cluster.nodes.filter(leads).length === 1;
   return (
     <>
-      {!onlyLeader && (
+      {!onlyLeader && leaderLost(state) === 0 && (
         <Notice kind="info">
           <strong>Every control-plane node is a leader</strong>
           <p>
