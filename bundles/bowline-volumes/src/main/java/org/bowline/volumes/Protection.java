@@ -165,7 +165,11 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
             return Verdict.problem(State.UNPROTECTED, describe("has no recent copy"), howToProtect());
         }
         int possibleCopies = Math.min(policy.copies(), cluster.nodes().size() - 1);
-        if (!failure.isEmpty() || !hasRecentCopies(possibleCopies)) {
+        boolean complete = hasRecentCopies(possibleCopies);
+        if (!complete && failure.isEmpty() && isYoungerThan(FIRST_COPY) && allNodesCanStore()) {
+            return Verdict.expected(State.UNPROTECTED, "The first copies are pending");
+        }
+        if (!failure.isEmpty() || !complete) {
             return Verdict.problem(State.DEGRADED, describe("is not fully protected"), howToProtect());
         }
         return policy.copies() == 0
@@ -200,6 +204,11 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         Reason reason = new Reason(
                 SnapshotRefusals.KEY_NOT_BACKED_UP, cause + ", so they cannot be restored if that host is lost");
         return new Verdict(State.DEGRADED, "", Optional.of(reason));
+    }
+
+    private boolean allNodesCanStore() {
+        return cluster.nodes().stream()
+                .allMatch(node -> cluster.copies().problem(node.host()).isEmpty());
     }
 
     private boolean isYoungerThan(Duration age) {

@@ -175,6 +175,16 @@ class ProtectionTest {
     }
 
     @Test
+    void theSecondCopyOfANewVolumeGetsTimeUnlessItsNodeIsLost() {
+        cluster.add(SCHEDULED, 1, A, B);
+        cluster.createdSecondsAgo(299);
+        assertUnprotectedAsExpected("pending");
+
+        cluster.lost.add(C);
+        assertThat(problem().detail()).contains("not fully protected");
+    }
+
+    @Test
     void oneCopyIsEnoughWithTwoNodesAndOneSnapshotMayBeMissed() {
         cluster.nodes.retainAll(List.of(A, B));
         cluster.add(SCHEDULED, 31, A, B);
