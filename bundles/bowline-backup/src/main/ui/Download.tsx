@@ -29,7 +29,7 @@ const HOST = {
   '/backups/host?noContent=true': 'Without the content (other hosts have a copy)',
 };
 
-export const isRunning = ({ state }: BackupAttempt) => state === 'preparing' || state === 'writing';
+export const isRunning = ({ state }: BackupAttempt) => state !== 'written' && state !== 'failed';
 
 export function Progress({ attempt }: { attempt: BackupAttempt }) {
   const { state, site, failure } = attempt;
@@ -48,6 +48,7 @@ export function Progress({ attempt }: { attempt: BackupAttempt }) {
       </div>
     );
   }
+  if (state === 'verifying') return <Loading text={`Reading ${bytes(attempt.bytes)} back to verify the backup`} />;
   if (state === 'writing') return <Loading text={`Writing the backup: ${bytes(attempt.bytes)} so far`} />;
   return <Loading text={site ? 'Taking and collecting a snapshot of each volume' : 'Preparing the backup'} />;
 }

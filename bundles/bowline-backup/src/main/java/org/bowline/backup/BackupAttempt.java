@@ -35,6 +35,9 @@ public record BackupAttempt(
         PREPARING,
         @JsonProperty("writing")
         WRITING,
+        /** A scheduled backup is being read back. */
+        @JsonProperty("verifying")
+        VERIFYING,
         /** Everything has been written. A scheduled backup has also been verified. */
         @JsonProperty("written")
         WRITTEN,
@@ -45,7 +48,7 @@ public record BackupAttempt(
     /** @param changed when the backup reached its state */
     Operation toOperation(Instant started, Instant changed) {
         Status status = switch (state) {
-            case PREPARING, WRITING -> Status.IN_PROGRESS;
+            case PREPARING, WRITING, VERIFYING -> Status.IN_PROGRESS;
             case WRITTEN -> Status.COMPLETED;
             case FAILED -> Status.FAILED;
         };
@@ -54,6 +57,7 @@ public record BackupAttempt(
         String step = switch (state) {
             case PREPARING -> "Taking snapshots of the volumes";
             case WRITING -> "Writing the file" + percent;
+            case VERIFYING -> "Reading the file back";
             case WRITTEN, FAILED -> "Result";
         };
         return new Operation(

@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import java.nio.channels.ClosedByInterruptException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,9 +45,17 @@ public final class BackupAttempts implements Operations {
         List<String> write(OutputStream out) throws IOException;
     }
 
-    /** Writes a backup to a stream that it has passed through the given counter, and may then verify it. */
+    /** Writes a backup, and may then verify it. */
     interface Work<T> {
-        T run(UnaryOperator<OutputStream> counter) throws IOException;
+        T run(Progress progress) throws IOException;
+    }
+
+    /** Receives the progress of a backup. */
+    interface Progress {
+        /** Returns a stream that counts what is written to the target. */
+        OutputStream counting(OutputStream target);
+
+        void beginVerification();
     }
 
     private final List<Tracked> attempts = new CopyOnWriteArrayList<>();
@@ -63,13 +72,14 @@ public final class BackupAttempts implements Operations {
         this.sizes = sizes;
     }
 
-    private final class Tracked {
+    private final class Tracked implements Progress {
         private final String id = UUID.randomUUID().toString();
         private final Instant started = Instant.now();
         private final BackupScope scope;
         private final AtomicLong bytes = new AtomicLong();
         private volatile Instant changed = started; // when the current step began, or the backup ended
         private volatile long estimate; // bytes
+        private volatile boolean verifying;
         private volatile List<String> gaps = List.of();
         private volatile @Nullable String failure; // null while running, and empty after success
 
@@ -77,7 +87,15 @@ public final class BackupAttempts implements Operations {
             this.scope = scope;
         }
 
-        OutputStream counting(OutputStream target) {
+        @Override
+        public void beginVerification() {
+            verifying = true;
+            changed = Instant.now();
+            listeners.notifyListeners();
+        }
+
+        @Override
+        public OutputStream counting(OutputStream target) {
             return new FilterOutputStream(target) {
                 @Override
                 public void write(int value) throws IOException {
@@ -106,8 +124,9 @@ public final class BackupAttempts implements Operations {
             long written = bytes.get();
             boolean scheduled = scope.isScheduled();
             if (outcome == null) {
-                State state = written == 0 ? State.PREPARING : State.WRITING;
-                Optional<Long> total = Optional.of(estimate).filter(size -> size > written);
+                State begun = verifying ? State.VERIFYING : State.WRITING;
+                State state = written == 0 ? State.PREPARING : begun;
+                Optional<Long> total = Optional.of(estimate).filter(size -> size > written && !verifying);
                 return new BackupAttempt(id, scope.isSite(), scheduled, state, written, total, "", List.of());
             }
             State state = outcome.isEmpty() ? State.WRITTEN : State.FAILED;
@@ -117,7 +136,7 @@ public final class BackupAttempts implements Operations {
 
     /** Runs a writer on the calling thread, and returns its result. Does not close the stream. */
     List<String> track(BackupScope scope, OutputStream out, Writer writer) throws IOException {
-        return track(scope, counter -> writer.write(counter.apply(out)), gaps -> gaps);
+        return track(scope, progress -> writer.write(progress.counting(out)), gaps -> gaps);
     }
 
     /**
@@ -131,7 +150,7 @@ public final class BackupAttempts implements Operations {
         listeners.notifyListeners();
         String failure = "An internal error occurred. See the agent's log";
         try {
-            T result = work.run(attempt::counting);
+            T result = work.run(attempt);
             attempt.gaps = List.copyOf(gapsOf.apply(result));
             failure = "";
             return result;
@@ -178,6 +197,9 @@ public final class BackupAttempts implements Operations {
 
     /** Returns the cause of a failure for the user. It is never empty. */
     static String describe(IOException e) {
+        if (e instanceof ClosedByInterruptException) {
+            return "The backup was interrupted";
+        }
         String message = e instanceof RefusedException refused ? refused.detail() : e.getMessage();
         return message == null || message.isEmpty() || e instanceof FileSystemException ? e.toString() : message;
     }

@@ -51,18 +51,17 @@ final class ScheduledWriter {
         BackupKey temporary = Age.generate();
         List<String> keys = Stream.concat(values.keys().stream(), Stream.of(temporary.publicKey()))
                 .toList();
-        BackupAttempts.Work<BackupDirectory.Added> work = counter -> directory.add(
+        BackupAttempts.Work<BackupDirectory.Added> work = progress -> directory.add(
                 values.keep(),
                 scope == BackupScope.REPEATED_SITE,
-                out -> backups.write(scope, keys, untilClosed(counter.apply(out)), Actor.SYSTEM),
-                in -> verify(in, temporary));
+                out -> backups.write(scope, keys, untilClosed(progress.counting(out)), Actor.SYSTEM),
+                in -> {
+                    progress.beginVerification();
+                    return backups.verify(in, new RestoreOptions(true, temporary.privateKey(), ""));
+                });
         BackupDirectory.Added added = attempts.track(scope, work, BackupDirectory.Added::gaps);
         backups.parts.notifyWritten();
         return added;
-    }
-
-    private List<String> verify(InputStream backup, BackupKey key) throws IOException {
-        return backups.verify(backup, new RestoreOptions(true, key.privateKey(), ""));
     }
 
     private OutputStream untilClosed(OutputStream out) {

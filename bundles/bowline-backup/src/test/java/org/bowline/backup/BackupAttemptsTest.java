@@ -39,6 +39,20 @@ class BackupAttemptsTest {
     }
 
     @Test
+    void showsThatABackupIsBeingReadBack() throws IOException {
+        BackupAttempts.Work<List<String>> work = progress -> {
+            progress.counting(file).write(1);
+            progress.beginVerification();
+            assertNewest(State.VERIFYING, 1);
+            return List.of();
+        };
+
+        attempts.track(BackupScope.SCHEDULED_SITE, work, gaps -> gaps);
+
+        assertNewest(State.WRITTEN, 1);
+    }
+
+    @Test
     void theTotalIsKnownFromTheFirstByteUntilItIsExceeded() throws IOException {
         attempts.track(BackupScope.SITE, file, out -> {
             estimate = 100; // the volumes have been prepared

@@ -165,7 +165,9 @@ public final class BackupCommands {
             status.verified().ifPresent(time -> out.line("Verified:    %s", time));
             status.manual().ifPresent(time -> out.line("By hand:     %s", time));
             for (BackupAttempt attempt : status.attempts()) {
-                if (attempt.state() == BackupAttempt.State.PREPARING
+                if (attempt.state() == BackupAttempt.State.VERIFYING) {
+                    out.line("In progress: reading %s back", CommandOutput.size(attempt.bytes()));
+                } else if (attempt.state() == BackupAttempt.State.PREPARING
                         || attempt.state() == BackupAttempt.State.WRITING) {
                     String total = attempt.totalBytes()
                             .map(bytes -> " of about " + CommandOutput.size(bytes))
