@@ -91,7 +91,7 @@ function Facts({ status }: { status: BackupStatus }) {
         <>
           <dt>Last scheduled backup</dt>
           <dd>
-            {time ? when(time) : 'None yet'}
+            {time ? when(time) : 'None in this directory yet'}
             {verified && <p class="hint">{file} was read back and verified on {dateTime(verified)}.</p>}
           </dd>
         </>

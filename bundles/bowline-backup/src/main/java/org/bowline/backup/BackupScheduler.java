@@ -86,7 +86,7 @@ public final class BackupScheduler {
 
     /**
      * Replaces the schedule. An empty directory turns it off, which keeps all backups. A directory on another host is
-     * checked only by that host's first backup. Blocks on the group's commit.
+     * checked only by that host's first backup. One on this host is created if its parent is usable. Blocks on the group's commit.
      *
      * @throws RefusedException {@link #UNUSABLE}, or like {@link Settings#change}
      */
@@ -112,7 +112,18 @@ public final class BackupScheduler {
         if (view.voters().stream().map(view::name).noneMatch(schedule.host()::equals)) {
             throw new RefusedException(UNUSABLE, schedule.host() + " is not a leader of this site");
         }
-        if (schedule.host().equals(host.facts().name()) && !isUsable(Path.of(schedule.directory()))) {
+        if (!schedule.host().equals(host.facts().name())) {
+            return;
+        }
+        Path directory = Path.of(schedule.directory());
+        Path parent = directory.getParent();
+        if (Files.notExists(directory) && parent != null && isUsable(parent)) {
+            Files.createDirectory(directory);
+        }
+        if (Files.notExists(directory)) {
+            throw new RefusedException(UNUSABLE, directory + " does not exist on " + schedule.host());
+        }
+        if (!isUsable(directory)) {
             throw new RefusedException(
                     UNUSABLE,
                     "%s is not a writable directory on a separately mounted disk of %s"
