@@ -29,7 +29,9 @@ public final class ApplicationMetrics implements MetricSource {
                 String health = status.health().name().toLowerCase(Locale.ROOT);
                 String[] labels = {"application", status.name(), "namespace", status.namespace(), "health", health};
                 metrics.gauge("bowline_application_health", "Always 1. The label has the health.", 1, labels);
-                addAvailability(metrics, status);
+                if (!monitor.isAddedOrRemoved(status.release())) { // it is not expected to serve
+                    addAvailability(metrics, status);
+                }
                 status.pods().forEach(pod -> addPod(metrics, status, pod));
             }
         }

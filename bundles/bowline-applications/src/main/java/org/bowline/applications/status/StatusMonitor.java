@@ -1,5 +1,6 @@
 package org.bowline.applications.status;
 
+import org.bowline.applications.state.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,6 +107,11 @@ public final class StatusMonitor implements AutoCloseable {
     public void close() {
         watch.close();
         loop.close();
+    }
+
+    /** Returns whether an application is being installed or uninstalled. Does not block. */
+    boolean isAddedOrRemoved(ReleaseName release) {
+        return operations.task(release).filter(Task::addsOrRemoves).isPresent();
     }
 
     /**
