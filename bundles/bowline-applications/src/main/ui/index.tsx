@@ -16,6 +16,7 @@ import {
   useEffect,
   usePolled,
   useQuery,
+  useQuorum,
   useRole,
   useState,
   useTopic,
@@ -42,11 +43,12 @@ function ApplicationsPage() {
   const name = useQuery('name');
   const wanted = useQuery('install');
   const notOperator = useRole('operator');
+  const noQuorum = useQuorum();
   const page: Context = {
     applications: list?.items ?? [],
     packages: packages?.items ?? [],
     stale,
-    blocked: useRole('deployer') ?? (noCluster ? NO_CLUSTER : failed && `${failed.title}. ${failed.fix}`),
+    blocked: useRole('deployer') ?? noQuorum ?? (noCluster ? NO_CLUSTER : failed && `${failed.title}. ${failed.fix}`),
     reload: () => Promise.all([reload(), reloadPackages()]),
     open,
     close: () => open(null),

@@ -13,6 +13,7 @@ import {
   useAgent,
   usePolled,
   useQuery,
+  useQuorum,
   useRole,
   useState,
   useStatus,
@@ -36,7 +37,8 @@ function stateOf({ destination, problem, time }: BackupStatus): [Tone, string] {
 function SiteCard() {
   const { status, failed, stale, reload } = useStatus<BackupStatus>(STATUS);
   const follower = useAgent().groupRole === 'follower';
-  const blocked = useRole('admin') ?? (follower ? 'Back up the site on a leader.' : null);
+  const noQuorum = useQuorum();
+  const blocked = useRole('admin') ?? (follower ? 'Back up the site on a leader.' : noQuorum);
   const [opened, open] = useState(false);
   const setup = useQuery('setup') !== null;
   const now = useQuery('now') !== null;

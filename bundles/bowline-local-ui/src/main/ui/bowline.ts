@@ -3,7 +3,7 @@
  * docs/ui-extensions.md.
  */
 import type { UserRole } from './extension';
-import { groupRole, needsRole, self, useStore } from './store';
+import { groupRole, leaderLost, needsRole, self, useStore } from './store';
 
 export { Fragment, h } from 'preact';
 export { useEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -47,3 +47,7 @@ export function useAgent() {
 
 /** Returns null if the user has the role. Otherwise returns a message to use as a button's `reason`. */
 export const useRole = (needed: UserRole) => needsRole(useStore(), needed);
+
+/** Returns null while the site accepts changes. Otherwise returns a message to use as a button's `reason`. */
+export const useQuorum = () =>
+  leaderLost(useStore()) > 0 ? 'The site has no quorum, so it refuses changes. See the Overview.' : null;

@@ -1,14 +1,15 @@
-import { Choice, DialogButton, go, PlanConfirm, useAgent, useRole, useState } from 'bowline';
+import { Choice, DialogButton, go, PlanConfirm, useAgent, useQuorum, useRole, useState } from 'bowline';
 
 /** Drains and reboots one linked host, or all of them in turn. */
 export function RebootButton() {
   const reason = useRole('admin');
+  const noQuorum = useQuorum();
   const { groupRole } = useAgent();
   if (groupRole === 'standalone') return null;
   return (
     <DialogButton
       icon="sync"
-      reason={reason ?? (groupRole === 'leader' ? null : 'Open the Local UI of a leader.')}
+      reason={reason ?? (groupRole === 'leader' ? noQuorum : 'Open the Local UI of a leader.')}
       dialog={(close) => <RebootDialog onClose={close} />}
     >
       Reboot hosts

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Reason } from '../../api';
+import { isKubernetes } from '../../cluster';
 import { seconds } from '../../format';
 import { refresh } from '../../live';
 import { Button } from '../../parts/Button';
+import { Link } from '../../parts/Link';
 import { Notice } from '../../parts/Notice';
 import { PlanConfirm } from '../../parts/PlanConfirm';
 import { needsRole, leaderLost, leaderOf, majorityLost, self, useNow, useStore } from '../../store';
@@ -42,6 +44,7 @@ function Lost({ seconds: lost, blocked, onFind }: LostProps) {
   const missing = voter ? 'the control-plane majority' : leader;
   const me = self(state)?.name ?? 'This host';
   const restored = !voter && self(state)?.leader; // a leader acts as a follower only after a restore
+  const recovers = voter && isKubernetes(state.cluster?.cluster); // a takeover alone leaves Kubernetes down
   return (
     <>
       <Notice kind="warn">
@@ -57,14 +60,26 @@ function Lost({ seconds: lost, blocked, onFind }: LostProps) {
         ) : (
           <p>
             {majorityLost(state)} Content and host status remain available, but changes are refused on
-            this host. If you do not expect {missing} to return soon, take over.
+            this host. If you do not expect {missing} to return soon,{' '}
+            {recovers ? 'recover the cluster, which also takes over the group.' : 'take over.'}
             {voter
               ? ' If a node’s address has changed, choose “Run check” in its menu and enter the new address.'
               : ' If the leader’s address has changed, paste a new token from it.'}
           </p>
         )}
         <div class="notice-actions">
-          <Button kind="primary" icon="flag" reason={notAdmin ?? blocked} reasonAs="note" onClick={() => select(true)}>
+          {recovers && (
+            <Link class="button primary" href="/cluster">
+              Go to Recover
+            </Link>
+          )}
+          <Button
+            kind={recovers ? 'plain' : 'primary'}
+            icon="flag"
+            reason={notAdmin ?? blocked}
+            reasonAs="note"
+            onClick={() => select(true)}
+          >
             Take over
           </Button>
           {!voter && !restored && (
