@@ -48,8 +48,15 @@ export const leads = (node: ClusterNode) =>
 
 /** Names the state of a cluster that has a problem. */
 export function degradedWord(cluster: ClusterDetails): string {
-  return cluster.health?.state === 'down' ? 'Down' : 'Degraded';
+  if (cluster.health?.state === 'down') return 'Down';
+  return onlyStarting(cluster) ? 'Starting' : 'Degraded';
 }
+
+/** Whether the cluster's problem is about a node that is starting, and all other nodes are running. */
+export const onlyStarting = ({ health, nodes, degraded }: ClusterDetails) =>
+  health?.state === 'degraded' &&
+  nodes.some(({ state, name }) => state === 'starting' && degraded?.includes(name)) &&
+  nodes.every(({ state }) => state === 'starting' || state === 'running');
 
 /** Returns whether a cluster or a provider runs Kubernetes. */
 export const isKubernetes = (one: { driver: string } | null | undefined) => one?.driver === 'kubernetes';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { degradedWord, STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
+import { degradedWord, onlyStarting, STATE_WORDS, type Cluster, type ClusterNode } from '../../cluster';
 import { since } from '../../format';
 import { Bar, Chip } from '../../parts/Chip';
 import { Table } from '../../parts/Table';
@@ -15,7 +15,8 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
   const state = useStore();
   const [selected, select] = useState<{ node: ClusterNode; action: NodeAction } | null>(null);
   const stopped = cluster.state === 'upgrade-stopped';
-  const bad = stopped || Boolean(cluster.degraded);
+  const starting = onlyStarting(cluster);
+  const bad = stopped || (Boolean(cluster.degraded) && !starting);
   const changing = cluster.state !== 'running' && !stopped;
   const running = cluster.nodes.filter((node) => node.state === 'running').length;
   const rotating = cluster.nodes.filter((node) => node.state === 'rotating').length;
@@ -27,8 +28,8 @@ export function Nodes({ cluster }: { cluster: Cluster }) {
         <h2 id="cluster-title">
           {cluster.name}{' '}
           <Chip
-            tone={bad ? 'bad' : changing ? 'busy' : 'good'}
-            icon={bad ? 'alert' : changing ? 'sync' : 'check'}
+            tone={bad ? 'bad' : changing || starting ? 'busy' : 'good'}
+            icon={bad ? 'alert' : changing || starting ? 'sync' : 'check'}
             text={cluster.degraded ? degradedWord(cluster) : STATE_WORDS[cluster.state]}
           />
         </h2>
