@@ -1,9 +1,9 @@
 package org.bowline.backup;
 
-import java.nio.channels.ClosedByInterruptException;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.FileSystemException;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;

@@ -86,7 +86,8 @@ public final class BackupScheduler {
 
     /**
      * Replaces the schedule. An empty directory turns it off, which keeps all backups. A directory on another host is
-     * checked only by that host's first backup. One on this host is created if its parent is usable. Blocks on the group's commit.
+     * checked only by that host's first backup. One on this host is created if its parent is usable. Blocks on the
+     * group's commit.
      *
      * @throws RefusedException {@link #UNUSABLE}, or like {@link Settings#change}
      */

@@ -1,7 +1,7 @@
 package org.bowline.backup;
 
-import org.bowline.api.RefusedException;
 import java.io.IOException;
+import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 
 /** What a backup includes. */
@@ -37,7 +37,8 @@ public enum BackupScope {
      */
     boolean isPostponedBy(IOException cause) {
         return cause instanceof RefusedException refused
-                && (this == REPEATED_SITE || (this == SCHEDULED_SITE && refused.refusal().equals(BackupPart.BUSY)));
+                && (this == REPEATED_SITE
+                        || (this == SCHEDULED_SITE && refused.refusal().equals(BackupPart.BUSY)));
     }
 
     boolean allowsGaps() {

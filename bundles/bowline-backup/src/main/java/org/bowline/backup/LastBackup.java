@@ -3,8 +3,6 @@ package org.bowline.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import org.bowline.api.RefusedException;
-import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 

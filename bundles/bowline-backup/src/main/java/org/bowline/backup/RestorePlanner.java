@@ -197,8 +197,9 @@ final class RestorePlanner {
                 + ". This machine's own key, users, settings and audit log are deleted.");
         effects.add(
                 "Passwords, API tokens, join tokens and publisher keys that were valid at backup time become valid again.");
-        effects.add("The backup schedule and the backup keys of that time return. If you have retired a key since,"
-                + " unmount the schedule's disk when the agent restarts, until you have corrected the setting bowline.backup.");
+        effects.add(
+                "The backup schedule and the backup keys of that time return. If you have retired a key since,"
+                        + " unmount the schedule's disk when the agent restarts, until you have corrected the setting bowline.backup.");
         effects.add("This machine keeps its content and shares it when it is a leader. It also keeps its bowline.yaml;"
                 + " the one from the backup is saved as bowline.yaml.restored.");
         effects.addAll(options.site() ? siteEffects(backup, options) : List.of(inGroup(backup)));

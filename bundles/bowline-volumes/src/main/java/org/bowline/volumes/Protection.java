@@ -63,7 +63,8 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
     private Optional<Verdict> switching(@Nullable Job job) {
         return Optional.ofNullable(job)
                 .filter(one -> volume.fault() == VolumeIndex.Fault.MISBOUND && one.type() != Job.Type.REBIND)
-                .filter(one -> one.hasSwitched() && one.claims().contains(volume.source().claim()))
+                .filter(one -> one.hasSwitched()
+                        && one.claims().contains(volume.source().claim()))
                 .map(one -> Verdict.expected(State.UNAVAILABLE, one.activity()));
     }
 

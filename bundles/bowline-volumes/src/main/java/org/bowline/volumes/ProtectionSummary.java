@@ -76,7 +76,8 @@ final class ProtectionSummary {
     /** The reason comes first, because the Overview shortens a long text. */
     private static String describe(List<VolumeStatus> affected) {
         String note = affected.get(0).note();
-        boolean allExplained = affected.stream().noneMatch(volume -> volume.note().isEmpty());
+        boolean allExplained =
+                affected.stream().noneMatch(volume -> volume.note().isEmpty());
         List<String> claims = affected.stream()
                 .filter(volume -> !allExplained || volume.note().equals(note))
                 .map(VolumeStatus::claim)

@@ -1,9 +1,9 @@
 package org.bowline.applications.status;
 
-import org.jspecify.annotations.Nullable;
 import org.bowline.api.Reason;
 import org.bowline.applications.values.Redactor;
 import org.bowline.spi.monitoring.SharedCause;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reason why an application is not healthy. The text may still contain secrets.

@@ -1,6 +1,5 @@
 package org.bowline.applications.status;
 
-import org.bowline.spi.monitoring.SharedCause;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
 
 /**

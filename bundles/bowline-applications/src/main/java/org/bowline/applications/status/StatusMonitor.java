@@ -1,6 +1,5 @@
 package org.bowline.applications.status;
 
-import org.bowline.applications.state.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +20,7 @@ import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.state.ApplicationData;
 import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
+import org.bowline.applications.state.Task;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;

@@ -98,8 +98,11 @@ public final class BackupCommands {
                 Path file = file(output);
                 write(out, output, bytes -> gaps.addAll(backups.writeFile(scope, file, bytes, out.actor())));
                 if (!backups.isOnOtherDisk(file.resolveSibling("."))) {
-                    out.warn("The file is on this host's own disk or in its memory, and would be lost with it. Copy it elsewhere."
-                            + (thisHost ? "" : " To protect the volumes, write one to another disk, or download one."));
+                    out.warn(
+                            "The file is on this host's own disk or in its memory, and would be lost with it. Copy it elsewhere."
+                                    + (thisHost
+                                            ? ""
+                                            : " To protect the volumes, write one to another disk, or download one."));
                 }
             }
             gaps.forEach(out::warn);

@@ -52,7 +52,11 @@ final class GroupSummaries {
                         State.WARNING,
                         "%d unhealthy",
                         "A health check fails on "),
-                rule(content("not-synced").and(host -> !restarting.contains(host.id())), State.WARNING, "%d not synced", "Content is missing on "),
+                rule(
+                        content("not-synced").and(host -> !restarting.contains(host.id())),
+                        State.WARNING,
+                        "%d not synced",
+                        "Content is missing on "),
                 rule(host -> host.clock().isPresent(), State.WARNING, "Clocks differ", "The clock is off on "),
                 rule(
                         host -> !host.version().equals(version),

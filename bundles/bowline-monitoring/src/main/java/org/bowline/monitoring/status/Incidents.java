@@ -118,7 +118,8 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         Finding cause = found.get();
         if (cause.outage()) {
             String text = cause.reason().detail();
-            Predicate<Finding> hasSameCause = one -> one.reason().detail().contains(text) || (isNotReady(cause) && isNotReady(one));
+            Predicate<Finding> hasSameCause =
+                    one -> one.reason().detail().contains(text) || (isNotReady(cause) && isNotReady(one));
             return Optional.of(incident(cause, take(rest, hasSameCause.or(Incidents::needsKubernetes))));
         }
         if (!cause.alert() && planned.explainsTheNodes()) {

@@ -1,6 +1,5 @@
 package org.bowline.monitoring.status;
 
-import org.bowline.api.cluster.NodeRole;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
@@ -81,7 +81,8 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
         List<ClusterView.Node> voters = nodes.stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
                 .toList();
-        long away = voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
+        long away =
+                voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
         return away > 0 && 2 * away >= voters.size();
     }
 

@@ -126,7 +126,8 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
         cluster.map(GroupSummaries::cluster).ifPresent(reported::add);
         ofVoter.map(Summaries::areas).ifPresent(reported::addAll);
         String missing = ofVoter.isPresent() ? NO_MODULE : "No leader responds";
-        boolean allPlanned = incidents.isEmpty() && (planned.explainsTheNodes() || !planned.starting().isEmpty());
+        boolean allPlanned = incidents.isEmpty()
+                && (planned.explainsTheNodes() || !planned.starting().isEmpty());
         List<AreaSummary> areas = Stream.of(Area.values())
                 .map(area -> reported.stream()
                         .filter(summary -> summary.area() == area)

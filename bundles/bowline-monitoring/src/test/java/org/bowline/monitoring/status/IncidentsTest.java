@@ -1,10 +1,10 @@
 package org.bowline.monitoring.status;
 
-import static org.bowline.spi.monitoring.SharedCause.NODE_NOT_READY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bowline.spi.monitoring.SharedCause.LOST_HOST;
+import static org.bowline.spi.monitoring.SharedCause.NODE_NOT_READY;
 import static org.bowline.spi.monitoring.SharedCause.NO_KUBERNETES;
 
 import java.time.Instant;
@@ -185,8 +185,10 @@ class IncidentsTest {
         PlannedChanges reboot = new PlannedChanges(Set.of(HEALTHY.id()), false, List.of(drained));
         Reason pod = new Reason("A pod is not ready", "");
 
-        assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", false))).isEmpty();
-        assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", true))).hasSize(1);
+        assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", false)))
+                .isEmpty();
+        assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", true)))
+                .hasSize(1);
     }
 
     @Test
