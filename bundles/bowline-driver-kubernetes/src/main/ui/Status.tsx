@@ -31,7 +31,7 @@ const HEALTH: Record<Status['health'], [Tone, string]> = {
 const onlyStarting = ({ health, problems }: Status, { nodes }: ClusterDetails) =>
   health === 'degraded' &&
   problems.every(({ code }) => code === 'node-not-ready') &&
-  nodes.some(({ state }) => state === 'starting') &&
+  nodes.some(({ state, reason }) => state === 'starting' && reason) &&
   nodes.every(({ state }) => state === 'starting' || state === 'running');
 
 export function StatusCard({ cluster, controlPlane }: { cluster: ClusterDetails; controlPlane: boolean }) {

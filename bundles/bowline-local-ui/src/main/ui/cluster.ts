@@ -55,7 +55,7 @@ export function degradedWord(cluster: ClusterDetails): string {
 /** Whether the cluster's problem is about a node that is starting, and all other nodes are running. */
 export const onlyStarting = ({ health, nodes, degraded }: ClusterDetails) =>
   health?.state === 'degraded' &&
-  nodes.some(({ state, name }) => state === 'starting' && degraded?.includes(name)) &&
+  nodes.some(({ state, name, reason }) => state === 'starting' && reason && degraded?.includes(name)) &&
   nodes.every(({ state }) => state === 'starting' || state === 'running');
 
 /** Returns whether a cluster or a provider runs Kubernetes. */

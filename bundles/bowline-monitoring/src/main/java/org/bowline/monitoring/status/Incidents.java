@@ -25,6 +25,7 @@ import org.bowline.spi.monitoring.SiteStatus.Incident;
  */
 record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutView> rollout, List<Finding> findings) {
     private static final String KUBERNETES = "kubernetes"; // the subject of the driver's finding
+    private static final String APPLICATION = "application/"; // begins the subject of an application's finding
     private static final String LOST_HOSTS = "lost-hosts";
     private static final String DETAILS = "Details";
     private static final int MAX_EFFECTS = 6;
@@ -99,10 +100,11 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         if (needsKubernetes(finding)) {
             return findings.stream().anyMatch(other -> isKubernetes(other) && other.outage() && isNotReady(other));
         }
-        // A host that has just returned has not reported to all modules yet, and a reboot moves its pods.
-        return isNotReady(finding)
-                || SharedCause.LOST_HOST.explains(finding.reason())
-                || (!finding.alert() && !planned.restarting().isEmpty());
+        boolean podsAreMoving = !planned.restarting().isEmpty()
+                && finding.subject().startsWith(APPLICATION)
+                && !finding.outage();
+        // A host that has just returned has not reported to all modules yet.
+        return isNotReady(finding) || SharedCause.LOST_HOST.explains(finding.reason()) || podsAreMoving;
     }
 
     private static boolean isNotReady(Finding finding) {
@@ -224,13 +226,11 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         return effect.reason().detail().startsWith(host.name() + " is unreachable");
     }
 
-    /** Without a majority, the remaining nodes fail as a result. */
+    /** Without a majority, the remaining voters fail as a result. */
     private Optional<Incident> failedNodes() {
-        if (planned.lacksMajority()) {
-            return Optional.empty();
-        }
+        boolean noMajority = planned.lacksMajority();
         List<ClusterView.Node> failed = planned.nodes().stream()
-                .filter(node -> node.state() == NodeState.FAILED)
+                .filter(node -> node.state() == NodeState.FAILED && !(noMajority && node.deciding()))
                 .toList();
         String names = names(failed.stream().map(ClusterView.Node::name).toList());
         String title = failed.size() == 1 ? "The node " + names + " has failed" : "The nodes " + names + " have failed";

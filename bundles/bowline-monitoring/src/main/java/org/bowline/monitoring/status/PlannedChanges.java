@@ -72,18 +72,21 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
             return List.of();
         }
         return nodes.stream()
-                .filter(node -> node.state() == NodeState.STARTING || isRestarting(node))
+                .filter(node -> reportsStarting(node) || isRestarting(node))
                 .toList();
     }
 
-    /** Returns whether at least half of the control-plane nodes are unreachable. */
+    /** Returns whether at least half of the voters are unreachable. After a recovery, the lost nodes do not vote. */
     boolean lacksMajority() {
-        List<ClusterView.Node> voters = nodes.stream()
-                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
-                .toList();
+        List<ClusterView.Node> voters = nodes.stream().filter(ClusterView.Node::deciding).toList();
         long away =
                 voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
         return away > 0 && 2 * away >= voters.size();
+    }
+
+    /** A node that reports nothing also counts as starting, but no time limit makes it fail. */
+    private static boolean reportsStarting(ClusterView.Node node) {
+        return node.state() == NodeState.STARTING && !node.reason().isEmpty();
     }
 
     private boolean othersWork() {

@@ -1,5 +1,6 @@
 package org.bowline.monitoring.status;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -117,7 +118,7 @@ class IncidentsTest {
                 "",
                 Map.of(),
                 Optional.empty(),
-                false,
+                role == NodeRole.CONTROL_PLANE,
                 Optional.empty());
     }
 
@@ -189,6 +190,7 @@ class IncidentsTest {
                 .isEmpty();
         assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", true)))
                 .hasSize(1);
+        assertThat(incidents(HEALTHY, reboot, new Finding("snapshot-key", pod, "/backups", false))).hasSize(1);
     }
 
     @Test
@@ -199,6 +201,12 @@ class IncidentsTest {
         Finding api = kubernetes(LOST_HOST.reason("The API is unavailable", ""), true);
 
         assertThat(incidents(LOST, noQuorum, api)).extracting(Incident::title).containsExactly("beta is unreachable");
+
+        List<ClusterView.Node> withWorker = new ArrayList<>(noQuorum.nodes());
+        withWorker.add(failedNode("gamma"));
+        assertThat(incidents(LOST, new PlannedChanges(Set.of(), false, withWorker), api))
+                .extracting(Incident::title)
+                .containsExactly("beta is unreachable", "The node gamma has failed");
     }
 
     @Test
