@@ -1,5 +1,6 @@
 package org.bowline.backup;
 
+import java.util.List;
 import java.io.IOException;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
@@ -36,9 +37,12 @@ public enum BackupScope {
      * overdue. It waits for other operations, and a repetition also for the volumes that the last backup lacks.
      */
     boolean isPostponedBy(IOException cause) {
-        return cause instanceof RefusedException refused
-                && (this == REPEATED_SITE
-                        || (this == SCHEDULED_SITE && refused.refusal().equals(BackupPart.BUSY)));
+        if (!(cause instanceof RefusedException refused)) {
+            return false;
+        }
+        return this == REPEATED_SITE
+                ? !List.of(BackupReader.INVALID, Backups.NO_KEY).contains(refused.refusal())
+                : this == SCHEDULED_SITE && refused.refusal().equals(BackupPart.BUSY);
     }
 
     boolean allowsGaps() {

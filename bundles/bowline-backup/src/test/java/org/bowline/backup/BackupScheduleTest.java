@@ -375,6 +375,8 @@ class BackupScheduleTest {
         assertThat(failed.after(BackupScope.SCHEDULED_SITE, busy)).isEqualTo(failed);
         assertThat(NEVER.after(BackupScope.SCHEDULED_SITE, lost).problem()).contains("shop/data");
         assertThat(NEVER.after(BackupScope.REPEATED_SITE, lost).problem()).isEmpty();
+        IOException damaged = new RefusedException(BackupReader.INVALID, "A chunk is damaged");
+        assertThat(NEVER.after(BackupScope.REPEATED_SITE, damaged).problem()).contains("damaged");
         assertThat(NEVER.after(BackupScope.REPEATED_SITE, full).problem()).contains("The disk is full");
     }
 
