@@ -10,7 +10,6 @@ import {
   Table,
   useAction,
   usePolled,
-  useQuorum,
   useRole,
   type Items,
 } from 'bowline';
@@ -56,14 +55,13 @@ export function EtcdBackupsCard() {
   const [backups, failed, reload] = usePolled<Items<Backup>>(BACKUPS);
   const [busy, refused, take] = useAction(() => post(BACKUPS).then(reload));
   const notDeployer = useRole('deployer');
-  const noQuorum = useQuorum();
   const notAdmin = useRole('admin');
   return (
     <Card
       title="etcd backups"
       hint="For undoing a change to Kubernetes. They are taken automatically, stay on this node, and have no application data."
       actions={
-        <Button reason={notDeployer ?? noQuorum} busy={busy} onClick={take}>
+        <Button reason={notDeployer} busy={busy} onClick={take}>
           Back up etcd
         </Button>
       }
