@@ -92,7 +92,8 @@ record AlertConditions(List<Alert> firing, Predicate<Alert> unknown) {
                         view.voter()
                                 ? self + " cannot reach a quorum of control-plane nodes"
                                 : self + " cannot reach a leader",
-                        "Bring the missing hosts back online, or click \"Take over\" on the Linked Edge Hosts page."));
+                        "Bring the missing hosts back online, or click \"Take over\" on the Linked Edge Hosts page."
+                                + " If Kubernetes has lost its quorum too, use Recover on the Cluster page instead."));
         return new AlertConditions(List.of(lost), alert -> false);
     }
 }
