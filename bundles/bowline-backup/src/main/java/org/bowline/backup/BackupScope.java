@@ -1,7 +1,7 @@
 package org.bowline.backup;
 
-import java.util.List;
 import java.io.IOException;
+import java.util.List;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 

@@ -100,9 +100,8 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         if (needsKubernetes(finding)) {
             return findings.stream().anyMatch(other -> isKubernetes(other) && other.outage() && isNotReady(other));
         }
-        boolean podsAreMoving = !planned.restarting().isEmpty()
-                && finding.subject().startsWith(APPLICATION)
-                && !finding.outage();
+        boolean podsAreMoving =
+                !planned.restarting().isEmpty() && finding.subject().startsWith(APPLICATION) && !finding.outage();
         // A host that has just returned has not reported to all modules yet.
         return isNotReady(finding) || SharedCause.LOST_HOST.explains(finding.reason()) || podsAreMoving;
     }

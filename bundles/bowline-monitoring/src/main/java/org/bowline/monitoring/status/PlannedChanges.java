@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
@@ -78,7 +77,8 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
 
     /** Returns whether at least half of the voters are unreachable. After a recovery, the lost nodes do not vote. */
     boolean lacksMajority() {
-        List<ClusterView.Node> voters = nodes.stream().filter(ClusterView.Node::deciding).toList();
+        List<ClusterView.Node> voters =
+                nodes.stream().filter(ClusterView.Node::deciding).toList();
         long away =
                 voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
         return away > 0 && 2 * away >= voters.size();

@@ -1,6 +1,5 @@
 package org.bowline.monitoring.status;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -9,6 +8,7 @@ import static org.bowline.spi.monitoring.SharedCause.NODE_NOT_READY;
 import static org.bowline.spi.monitoring.SharedCause.NO_KUBERNETES;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -190,7 +190,8 @@ class IncidentsTest {
                 .isEmpty();
         assertThat(incidents(HEALTHY, reboot, new Finding("application/shop", pod, "/shop", true)))
                 .hasSize(1);
-        assertThat(incidents(HEALTHY, reboot, new Finding("snapshot-key", pod, "/backups", false))).hasSize(1);
+        assertThat(incidents(HEALTHY, reboot, new Finding("snapshot-key", pod, "/backups", false)))
+                .hasSize(1);
     }
 
     @Test
