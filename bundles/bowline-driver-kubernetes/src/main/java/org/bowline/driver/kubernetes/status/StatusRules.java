@@ -255,10 +255,11 @@ public final class StatusRules {
                 .map(Map.Entry::getKey)
                 .toList();
         String data = claims.isEmpty() ? "" : ", and the data of " + AreaSummary.names(claims) + " is on that host";
-        String ifLost = hosts.quorumLost() ? "recover the cluster." : "replace or remove the node.";
+        String ifLost = hosts.quorumLost()
+                ? "If the quorum cannot return, recover the cluster."
+                : "If it is lost for good, replace or remove the node.";
         return SharedCause.LOST_HOST.reason(
-                name + " is unreachable" + data,
-                "Check the power and the network of " + name + ". If it is lost for good, " + ifLost);
+                name + " is unreachable" + data, "Check the power and the network of " + name + ". " + ifLost);
     }
 
     private List<Reason> nodeProblems(Peer node) {
