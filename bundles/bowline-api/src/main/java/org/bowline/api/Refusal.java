@@ -120,7 +120,8 @@ public enum Refusal implements RefusalType {
             503,
             7,
             "The control plane has lost quorum, so nothing was changed",
-            "Bring the unreachable control-plane nodes back online, or take over if they will not return."),
+            "Bring the unreachable control-plane nodes back online. If they will not return, recover the cluster,"
+                    + " or take over if it does not run Kubernetes."),
     STALE_REVISION(412, 5, "Someone else made a conflicting change", "Review the current state and try again."),
     PLAN_CHANGED(412, 5, "The plan has changed since it was shown", "Review the new plan and confirm it again."),
     CONTENT_UNKNOWN(404, 4, "No such content", "Check the Content page."),
