@@ -10,7 +10,7 @@ import {
   type ComponentChildren,
 } from 'bowline';
 import type { Operation } from 'rest';
-import { isInstalled, pagePath, restPath, whyBlocked, type Props } from './context';
+import { isInstalled, pagePath, whyBlocked, type Props } from './context';
 import { ConfigureDialog, DeployDialog } from './Deploy';
 import { Events, History } from './History';
 import { FailureLogButton, Logs, Notes } from './Logs';
