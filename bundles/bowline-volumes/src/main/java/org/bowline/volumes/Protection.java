@@ -28,35 +28,31 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the last automatic work in its namespace failed, or an empty string
  */
 record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String failure, Instant now) {
+    private static final String WAIT = "The volume is being restored. Wait until that has finished.";
     private static final Duration FIRST_COPY = Duration.ofMinutes(5);
 
     /** The Overview's checklist asks for backups only after the first application, so a new site needs some time. */
     private static final Duration FIRST_BACKUP = Duration.ofHours(1);
 
-    private record Verdict(State state, String note, Optional<Reason> problem) {
-        static Verdict expected(State state, String note) {
-            return new Verdict(state, note, Optional.empty());
-        }
-
-        static Verdict problem(State state, String detail, String fix) {
-            return new Verdict(state, "", Optional.of(new Reason(detail, fix)));
-        }
-
-        Verdict causedBy(SharedCause cause) {
-            return new Verdict(state, note, problem.map(reason -> cause.reason(reason.detail(), reason.fix())));
-        }
-    }
-
     /** @param job the job that is running in the volume's namespace, or null */
     VolumeStatus status(@Nullable Job job) {
         Verdict verdict = switch (volume.use()) {
             case BOUND ->
-                switching(job).or(this::unavailability).orElseGet(() -> checkKey(blameLostNode(protection())));
+                switching(job)
+                        .or(() -> unavailability().map(fault -> restores(job) ? fault.withFix(WAIT) : fault))
+                        .orElseGet(() -> checkKey(blameLostNode(protection())));
             case UNUSED -> unavailability().orElseGet(this::unused);
             case REPLACED -> Verdict.expected(State.REPLACED, describeReplaced());
             case UNRECORDED -> unrecorded();
         };
         return status(verdict, newest(), job == null ? "" : job.activity());
+    }
+
+    private boolean restores(@Nullable Job job) {
+        return job != null
+                && job.type() == Job.Type.RESTORE
+                && job.phase() != Job.Phase.REVERTING
+                && job.claims().contains(volume.source().claim());
     }
 
     /** A restore, a move or a reset makes the new volume current just before it binds the claim to it. */

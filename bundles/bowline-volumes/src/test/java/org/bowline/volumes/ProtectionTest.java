@@ -75,7 +75,8 @@ class ProtectionTest {
         assertThat(protection.status(restore).state()).isEqualTo(State.UNAVAILABLE);
         assertThat(protection.status(restore).problem()).isEmpty();
         assertThat(protection.status(restore.with(List.of())).problem()).isPresent();
-        assertThat(protection.status(restore.in(Job.Phase.COPYING)).problem()).isPresent();
+        assertThat(protection.status(restore.in(Job.Phase.COPYING)).problem())
+                .hasValueSatisfying(problem -> assertThat(problem.fix()).contains("is being restored"));
         assertThat(protection
                         .status(Job.replace(Job.Type.REBIND, "shop", items))
                         .problem())

@@ -12,7 +12,7 @@ public final class SnapshotRefusals {
             "volumes-busy",
             409,
             "Another operation on these volumes is running",
-            "Wait for it to finish, or cancel it with op:cancel.");
+            "Wait for it to finish, or cancel it on the Activity page or with op:cancel.");
     public static final RefusalType AWAITS_BACKUP = RefusalType.of(
             "volume-awaits-backup",
             409,
