@@ -14,6 +14,7 @@ import {
   remove,
   Table,
   usePolled,
+  useQuorum,
   useState,
   type Items,
 } from 'bowline';
@@ -28,6 +29,7 @@ type Create = (request: { name: string; role: string; namespaces: string[] | nul
 export function AccessCard() {
   const [kubeconfigs, failed, reload] = usePolled<Items<Kubeconfig>>(PATH);
   const [created, setCreated] = useState<NewKubeconfig | null>(null);
+  const noQuorum = useQuorum();
   const create: Create = async (request) => {
     const issued = await post<NewKubeconfig>(PATH, request);
     setCreated(issued);
@@ -38,7 +40,7 @@ export function AccessCard() {
       title="Kubernetes access"
       hint="A kubeconfig gives kubectl and Helm access to the cluster. It ends when its creator is removed."
       actions={
-        <DialogButton icon="key" dialog={(close) => <CreateDialog create={create} onClose={close} />}>
+        <DialogButton icon="key" reason={noQuorum} dialog={(close) => <CreateDialog create={create} onClose={close} />}>
           Create kubeconfig
         </DialogButton>
       }
@@ -58,6 +60,7 @@ export function AccessCard() {
 
 function Row({ kubeconfig, revoke }: { kubeconfig: Kubeconfig; revoke: () => Promise<void> }) {
   const { name, role, namespaces, owner, createdAt, expiresAt, warnings } = kubeconfig;
+  const noQuorum = useQuorum();
   const dialog = (close: () => void) => (
     <Confirm title={`Revoke ${name}?`} danger action={revoke} onClose={close}>
       <p>The file stops granting access. Other credentials that were created with it remain valid.</p>
@@ -77,7 +80,7 @@ function Row({ kubeconfig, revoke }: { kubeconfig: Kubeconfig; revoke: () => Pro
       <td data-label="Created">{dateTime(createdAt)}</td>
       <td data-label="Expires">{expiresAt ? dateTime(expiresAt) : 'Never'}</td>
       <td class="end">
-        <DialogButton label={`Revoke ${name}`} dialog={dialog}>
+        <DialogButton label={`Revoke ${name}`} reason={noQuorum} dialog={dialog}>
           Revoke
         </DialogButton>
       </td>

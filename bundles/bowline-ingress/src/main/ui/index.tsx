@@ -19,6 +19,7 @@ import {
   useAgent,
   usePolled,
   useQuery,
+  useQuorum,
   useRole,
   useState,
   useTopic,
@@ -36,6 +37,11 @@ const SOURCES: Record<Host['certificate'], string> = {
   none: 'None',
 };
 
+function useCannotChange() {
+  const noQuorum = useQuorum();
+  return useRole('deployer') ?? noQuorum;
+}
+
 function IngressCard() {
   const cluster = useTopic<ClusterView>('cluster')?.cluster;
   const { host } = useAgent();
@@ -47,7 +53,7 @@ function IngressCard() {
 
 function Names() {
   const [status, failed, reload] = usePolled<IngressStatus>('/ingress');
-  const reason = useRole('deployer');
+  const reason = useCannotChange();
   const install = (pem: string) => post(CERTIFICATES, { pem }).then(reload);
   const actions = (
     <>
@@ -149,7 +155,7 @@ function CertificateRow({ certificate, discard }: { certificate: Certificate; di
       <th scope="row">{names}</th>
       <td data-label="Expires">{dateTime(certificate.notAfter)}</td>
       <td class="end">
-        <DialogButton label={`Remove the certificate for ${names}`} reason={useRole('deployer')} dialog={dialog}>
+        <DialogButton label={`Remove the certificate for ${names}`} reason={useCannotChange()} dialog={dialog}>
           Remove
         </DialogButton>
       </td>
