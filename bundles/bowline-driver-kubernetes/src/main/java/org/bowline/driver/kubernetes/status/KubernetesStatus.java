@@ -9,6 +9,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.ComponentState;
 import org.bowline.driver.kubernetes.model.EtcdState;
+import org.bowline.spi.monitoring.SharedCause;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +36,15 @@ public record KubernetesStatus(
         boolean quorumLost,
         @Nullable Long ageSeconds) {
 
-    /** Returns the health with its root cause. */
+    /** Returns the health with its root cause. If that is a lost host, the other lost hosts follow it. */
     public ClusterHealth summary() {
-        return new ClusterHealth(
-                health, problems.stream().map(Reason::detail).findFirst().orElse(""));
+        long lostHosts =
+                problems.stream().takeWhile(SharedCause.LOST_HOST::explains).count();
+        List<String> causes = problems.stream()
+                .limit(Math.max(1, lostHosts))
+                .map(Reason::detail)
+                .toList();
+        return new ClusterHealth(health, String.join("; ", causes));
     }
 
     /**

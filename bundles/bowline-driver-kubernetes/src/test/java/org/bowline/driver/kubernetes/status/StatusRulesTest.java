@@ -294,6 +294,14 @@ class StatusRulesTest {
     }
 
     @Test
+    void theSummaryNamesEveryLostHost() throws IOException {
+        cluster.stopAgent(SECOND);
+        cluster.stopAgent(WORKER);
+
+        assertThat(status().summary().reason()).contains("host-b", "host-c");
+    }
+
+    @Test
     void aWorkerDoesNotClaimThatAnUnreachableHostResponds() throws IOException {
         cluster.stopAgent(SECOND);
 
