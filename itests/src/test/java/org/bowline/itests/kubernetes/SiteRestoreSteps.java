@@ -16,8 +16,8 @@ record SiteRestoreSteps(ApplicationScenario test) {
         return test.site.lab().directory().resolve(name);
     }
 
-    /** Lets the schedule write a backup to a mounted disk, and checks that Debian's age decrypts it. */
-    void backUp() throws Exception {
+    /** Activates a key, and schedules backups to the disk {@code /opt/usb} of the first running host. */
+    void schedule() throws Exception {
         Agent host = test.site.running().get(0);
         assertThat(test.shell(ApplicationScenario.REFUSED, "backup:create -o " + file("site.age")))
                 .contains("backup:key");
@@ -28,6 +28,12 @@ record SiteRestoreSteps(ApplicationScenario test) {
                 "mkdir /opt/usb %1$s; cd %1$s; mkdir lower upper work; ".formatted(file("usb"))
                         + "mount -t overlay -o lowerdir=lower,upperdir=upper,workdir=work usb /opt/usb");
         test.shell(0, "setting:set bowline.backup -y --no-wait directory=/opt/usb host=" + host.name());
+    }
+
+    /** Lets the schedule write a backup, and checks that Debian's age decrypts it. */
+    void backUp() throws Exception {
+        Agent host = test.site.running().get(0);
+        schedule();
         KubernetesScenario.eventually(() -> {
             JsonNode status = host.rest().get("/backups/status");
             assertThat(status.path("file").asText()).as("%s", status).isNotEmpty();
