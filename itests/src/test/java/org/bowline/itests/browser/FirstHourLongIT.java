@@ -66,7 +66,8 @@ class FirstHourLongIT {
             assertThat((Integer) body.evaluate("body => body.actions") + 1)
                     .as("the actions, including a click on the application's link")
                     .isLessThanOrEqualTo(MAX_ACTIONS);
-            assertThat(RequestLoad.get(link.getHost(), link.getPort())).contains("Leave a message");
+            int port = link.getPort() < 0 ? link.toURL().getDefaultPort() : link.getPort();
+            assertThat(RequestLoad.get(link.getHost(), port)).contains("Leave a message");
             lookAtEveryPage(ui);
         }
     }
