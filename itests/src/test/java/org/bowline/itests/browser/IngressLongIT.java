@@ -181,8 +181,9 @@ class IngressLongIT {
         eventually(() -> assertThat(ExternalProgram.capture(List.of("sh", "-c", lookup.formatted(SECOND))))
                 .containsPattern(SECOND + "\\s+Address: " + site.virtualIp()));
         for (String other : List.of("kubernetes.default.svc.cluster.local", "example.com")) {
-            assertThat(ExternalProgram.capture(List.of("sh", "-c", lookup.formatted(other))))
-                    .contains("REFUSED");
+            // Each CoreDNS pod opens the port at its own next reload.
+            eventually(() -> assertThat(ExternalProgram.capture(List.of("sh", "-c", lookup.formatted(other))))
+                    .contains("REFUSED"));
         }
         eventually(() ->
                 assertThat(any.rest().get("/cluster/status").path("problems")).isEmpty());
