@@ -1,6 +1,6 @@
 package org.bowline.base.application;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.ArrayList;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.bowline.base.release.Envelope;
  * and the referrer's manifest and configuration. The blobs follow in the order in which the contents list them.
  *
  * <p>The index and the referrer are derived from the envelope, so a package cannot name an image that the signature
- * does not cover.
+ * does not cover. The envelope has an {@link ApplicationManifest} or a {@link SiteManifest}.
  */
 public record PackageHeader(Envelope envelope, Contents contents) {
     /** The media type of an OCI image manifest. */
@@ -39,7 +39,7 @@ public record PackageHeader(Envelope envelope, Contents contents) {
     public enum Form {
         /** The member {@code blobs/sha256/HEX} is the blob. */
         INCLUDED,
-        /** The member {@code patches/HEX} is a {@link LayerPatch}. */
+        /** The member {@code patches/HEX} is a {@link LayerPatch}, or an update of a site's application package. */
         PATCH,
         /** There is no member, because the site has the blob. */
         OMITTED
@@ -64,7 +64,8 @@ public record PackageHeader(Envelope envelope, Contents contents) {
 
         /** Returns the name of the blob's member. */
         public String path() {
-            return (form == Form.PATCH ? "patches/" : "blobs/sha256/") + digest.hex();
+            String whole = mediaType.equals(SiteManifest.PART_TYPE) ? SiteManifest.PARTS : "blobs/sha256/";
+            return (form == Form.PATCH ? "patches/" : whole) + digest.hex();
         }
 
         /** Returns the OCI descriptor. */
@@ -92,7 +93,7 @@ public record PackageHeader(Envelope envelope, Contents contents) {
     /**
      * The table of contents.
      *
-     * @param blobs all blobs of the chart and the images, ordered by digest
+     * @param blobs all blobs of the chart and the images, or all parts of a site, ordered by digest
      * @param bases what the site must have; empty for a complete package
      */
     public record Contents(List<Blob> blobs, List<Base> bases) {
@@ -107,10 +108,23 @@ public record PackageHeader(Envelope envelope, Contents contents) {
         }
     }
 
+    /** Returns whether the package describes a site, and not an application. */
+    public boolean isSite() {
+        return envelope.payloadType().equals(Envelope.SITE_TYPE);
+    }
+
     /** Returns the header of the complete package. */
     public PackageHeader complete() {
-        List<Blob> all =
-                contents.blobs().stream().map(blob -> blob.as(Form.INCLUDED)).toList();
+        return withAll(Form.INCLUDED);
+    }
+
+    /** Returns the header of the package without any blob. A site stores a site package in this form. */
+    public PackageHeader withoutBlobs() {
+        return withAll(Form.OMITTED);
+    }
+
+    private PackageHeader withAll(Form form) {
+        List<Blob> all = contents.blobs().stream().map(blob -> blob.as(form)).toList();
         return new PackageHeader(envelope, new Contents(all, List.of()));
     }
 
@@ -132,28 +146,22 @@ public record PackageHeader(Envelope envelope, Contents contents) {
 
     /** Returns the content of each member by name, in order. */
     Map<String, byte[]> members() throws IOException {
-        ApplicationManifest application = ApplicationManifest.of(envelope);
         byte[] signed = envelope.json();
         byte[] empty = "{}".getBytes(StandardCharsets.UTF_8);
         Blob layer = Blob.of(ApplicationManifest.ENVELOPE_TYPE, signed);
         Blob config = Blob.of("application/vnd.oci.empty.v1+json", empty);
-        ObjectNode json = document(MANIFEST).put("artifactType", ApplicationManifest.TYPE);
+        ObjectNode json = document(MANIFEST).put("artifactType", envelope.payloadType());
         json.set("config", config.descriptor());
         json.putArray("layers").add(layer.descriptor());
-        json.set("subject", descriptor(application.chart()));
+        if (!isSite()) {
+            json.set("subject", descriptor(ApplicationManifest.of(envelope).chart()));
+        }
         byte[] referrerJson = StrictJson.MAPPER.writeValueAsBytes(json);
         Blob referrer = Blob.of(MANIFEST, referrerJson);
 
+        ObjectNode entry = referrer.descriptor().put("artifactType", envelope.payloadType());
         ObjectNode index = document(INDEX);
-        ArrayNode entries = index.putArray("manifests");
-        String name = application.name() + ":" + application.tag();
-        entries.add(named(descriptor(application.chart()), ApplicationManifest.CHARTS + name));
-        entries.add(named(
-                referrer.descriptor().put("artifactType", ApplicationManifest.TYPE),
-                ApplicationManifest.APPLICATIONS + name));
-        for (ApplicationManifest.PackedImage image : application.images()) {
-            entries.add(named(descriptor(image.digest()), image.reference()));
-        }
+        index.putArray("manifests").addAll(isSite() ? siteEntries(entry) : applicationEntries(entry));
 
         Map<String, byte[]> members = new LinkedHashMap<>();
         members.put(LAYOUT, StrictJson.MAPPER.writeValueAsBytes(Map.of("imageLayoutVersion", "1.0.0")));
@@ -163,6 +171,28 @@ public record PackageHeader(Envelope envelope, Contents contents) {
         members.put(referrer.path(), referrerJson);
         members.put(config.path(), empty);
         return members;
+    }
+
+    private List<ObjectNode> applicationEntries(ObjectNode referrer) throws IOException {
+        ApplicationManifest application = ApplicationManifest.of(envelope);
+        String name = application.name() + ":" + application.tag();
+        List<ObjectNode> entries = new ArrayList<>();
+        entries.add(named(descriptor(application.chart()), ApplicationManifest.CHARTS + name));
+        entries.add(named(referrer, ApplicationManifest.APPLICATIONS + name));
+        for (ApplicationManifest.PackedImage image : application.images()) {
+            entries.add(named(descriptor(image.digest()), image.reference()));
+        }
+        return entries;
+    }
+
+    private List<ObjectNode> siteEntries(ObjectNode referrer) throws IOException {
+        SiteManifest site = SiteManifest.of(envelope);
+        List<Digest> signed =
+                site.parts().stream().map(SiteManifest.Part::digest).sorted().toList();
+        if (!signed.equals(contents.blobs().stream().map(Blob::digest).toList())) {
+            throw new PackageException(PackageException.Problem.CORRUPT, "has other files than its manifest lists");
+        }
+        return List.of(named(referrer, SiteManifest.SITES + site.name() + ":" + site.version()));
     }
 
     /** Starts a manifest or an index. */

@@ -29,7 +29,6 @@ public final class PackageReader {
 
     private final TarReader tar;
     private final PackageHeader header;
-    private final ApplicationManifest application;
     private boolean recognised;
 
     /**
@@ -65,7 +64,6 @@ public final class PackageReader {
                 throw notAPackage();
             }
             header = new PackageHeader(Envelope.parse(members.get(2)), contents);
-            application = ApplicationManifest.of(header.envelope());
             expected = header.members();
         } catch (IOException e) {
             throw (IOException) new PackageException(CORRUPT, "has an invalid manifest").initCause(e);
@@ -80,9 +78,12 @@ public final class PackageReader {
         return header;
     }
 
-    /** Returns the manifest. Its signatures have not been verified. */
-    public ApplicationManifest application() {
-        return application;
+    /** Returns the manifest of an application package. Its signatures have not been verified. */
+    public ApplicationManifest application() throws IOException {
+        if (header.isSite()) {
+            throw new PackageException(NOT_A_PACKAGE, "is a site package, not an application package");
+        }
+        return ApplicationManifest.of(header.envelope());
     }
 
     /** Moves to the member of a blob, and returns the member's size in bytes. */
@@ -151,6 +152,6 @@ public final class PackageReader {
     }
 
     private static PackageException notAPackage() {
-        return new PackageException(NOT_A_PACKAGE, "is not an application package, or not its first part");
+        return new PackageException(NOT_A_PACKAGE, "is not a package, or not its first part");
     }
 }

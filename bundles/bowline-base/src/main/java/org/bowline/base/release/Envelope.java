@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A DSSE version 1 envelope that describes a release, an application, a Kubernetes bundle or a provider. A signature
- * covers the payload type, so it is never valid for another type.
+ * A DSSE version 1 envelope that describes a release, an application, a site, a Kubernetes bundle or a provider. A
+ * signature covers the payload type, so it is never valid for another type.
  *
  * @param payloadType one of the types that this class declares
  * @param payload the signed bytes of the manifest
@@ -22,13 +22,16 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
     /** The payload type of a provider's digest. */
     public static final String PROVIDER_TYPE = "application/vnd.bowline.provider.v1+json";
 
+    /** The payload type of a site package's manifest. */
+    public static final String SITE_TYPE = "application/vnd.bowline.site.v1+json";
+
     /** The maximum size of the envelope's JSON in bytes. */
     public static final int MAX_SIZE = ReleaseJson.MAX_SIZE;
 
     private static final int MAX_SIGNATURES = 16;
 
     public Envelope {
-        if (!List.of(TYPE, APPLICATION_TYPE, KUBERNETES_TYPE, PROVIDER_TYPE).contains(payloadType)) {
+        if (!List.of(TYPE, APPLICATION_TYPE, KUBERNETES_TYPE, PROVIDER_TYPE, SITE_TYPE).contains(payloadType)) {
             throw new IllegalArgumentException("the envelope's payloadType is unknown");
         }
         signatures = List.copyOf(signatures);

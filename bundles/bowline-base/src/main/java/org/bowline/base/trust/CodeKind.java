@@ -10,7 +10,8 @@ public enum CodeKind {
     RELEASE("releases", "", Envelope.TYPE),
     KUBERNETES("Kubernetes bundles", "kubernetes/", Envelope.KUBERNETES_TYPE),
     PROVIDER("providers", "providers/", Envelope.PROVIDER_TYPE),
-    APPLICATION("applications", "applications/", Envelope.APPLICATION_TYPE);
+    APPLICATION("applications", "applications/", Envelope.APPLICATION_TYPE),
+    SITE("site packages", "sites/", Envelope.SITE_TYPE);
 
     private final String plural;
     private final String directory;
