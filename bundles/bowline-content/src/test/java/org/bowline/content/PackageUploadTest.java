@@ -51,9 +51,9 @@ class PackageUploadTest extends ContentSiteFixture {
     private static final byte[] LARGE = TestImages.layer(600_000, 1);
     private static final byte[] SMALL = TestImages.layer(9_000, 2);
     private static final byte[] COMPRESSED = TestImages.layer(30_000, 3);
-    private static final byte[] OLD =
+    static final byte[] OLD =
             new TestTar().file("large", LARGE).file("small", SMALL).end();
-    private static final byte[] NEW = new TestTar()
+    static final byte[] NEW = new TestTar()
             .file("renamed", SMALL)
             .file("added", TestImages.layer(5_000, 4))
             .file("large", LARGE)
@@ -188,12 +188,16 @@ class PackageUploadTest extends ContentSiteFixture {
         return inventory;
     }
 
-    private static byte[] complete(String version, byte[] layer) throws IOException {
+    static byte[] complete(String version, byte[] layer) throws IOException {
         return pack(version, List.of(), Map.of(blob(COMPRESSED), COMPRESSED, blob(layer), layer));
     }
 
     /** Packs version 1.1.0 for a site that has version 1.0.0. */
     private byte[] update(UnaryOperator<byte[]> editPatch) throws IOException {
+        return update(directory, editPatch);
+    }
+
+    static byte[] update(Path directory, UnaryOperator<byte[]> editPatch) throws IOException {
         Inventory inventory = inventory();
         ByteArrayOutputStream patch = new ByteArrayOutputStream();
         List<Digest> needed = new ArrayList<>(
@@ -244,7 +248,7 @@ class PackageUploadTest extends ContentSiteFixture {
         return Blob.of("application/octet-stream", content);
     }
 
-    private static Digest digest(byte[] content) {
+    static Digest digest(byte[] content) {
         return blob(content).digest();
     }
 }

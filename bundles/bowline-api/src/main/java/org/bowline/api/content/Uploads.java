@@ -51,7 +51,8 @@ public interface Uploads {
      * @param expected the digest that the sender expects, if any
      * @return the new item, or the existing item if one has the same digest and name. A compressed image archive is
      *     stored decompressed, and an update of an application package is stored as the complete package, so the name,
-     *     size and digest can differ from those of the upload
+     *     size and digest can differ from those of the upload. The files in a site package become items of their own,
+     *     and the result has only its header
      * @throws org.bowline.api.RefusedException {@code UPLOAD_TRUNCATED} (the upload can be resumed),
      *     {@code CHECKSUM_MISMATCH}, {@code IMAGE_INVALID} or {@code KUBERNETES_BUNDLE_INVALID} (the upload is
      *     discarded), or if the group refuses the commit

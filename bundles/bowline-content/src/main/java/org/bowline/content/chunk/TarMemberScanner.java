@@ -1,11 +1,15 @@
 package org.bowline.content.chunk;
 
+import org.bowline.base.application.SiteManifest;
 import org.bowline.base.archive.TarHeader;
 
 /**
  * Scans the headers of a tar archive to locate the data of its large members. It never rejects input, but simply stops
  * finding members after a header with no readable size, such as the end-of-archive marker. Only the size fields are
- * needed to choose chunk boundaries, so names and extended headers are ignored. Not thread-safe.
+ * needed to choose chunk boundaries, so extended headers are ignored. Not thread-safe.
+ *
+ * <p>The parts of a site package are archives that become content items of their own. Their members are scanned as if
+ * they were the package's, so that they have the same chunks in both places, and are stored and sent only once.
  */
 final class TarMemberScanner {
     /** The minimum size of a large member, in bytes. */
@@ -23,6 +27,7 @@ final class TarMemberScanner {
     private long memberLeft;
     private boolean atMemberEnd;
     private int members;
+    private long partLeft; // bytes in the current part of a site package after the current member
 
     /** Returns the number of bytes left in the current large member, or 0 if not inside a large member. */
     long memberLeft() {
@@ -55,7 +60,7 @@ final class TarMemberScanner {
             System.arraycopy(bytes, from + at, header, filled, part);
             at += part;
             filled = (filled + part) % header.length;
-            if (filled == 0 && enter(new TarHeader(header).size())) {
+            if (filled == 0 && enter(new TarHeader(header))) {
                 return at;
             }
         }
@@ -64,11 +69,25 @@ final class TarMemberScanner {
     }
 
     /** Starts the next member, and returns whether it is large. */
-    private boolean enter(long size) {
+    private boolean enter(TarHeader next) {
+        long size = next.size();
+        long padded = size + TarHeader.padding(size);
+        if (partLeft > 0) {
+            partLeft -= TarHeader.BLOCK;
+            if (size < 0 || size > partLeft) { // the end of the part's own archive
+                untilHeader = partLeft;
+                partLeft = 0;
+                return false;
+            }
+            partLeft -= padded;
+        } else if (size >= LARGE && next.name().startsWith(SiteManifest.PARTS)) {
+            partLeft = padded;
+            return false;
+        }
         if (size < 0 || members == MAX_MEMBERS) {
             untilHeader = NEVER;
         } else if (size < LARGE) {
-            untilHeader = size + TarHeader.padding(size);
+            untilHeader = padded;
         } else {
             members++;
             memberSize = size;

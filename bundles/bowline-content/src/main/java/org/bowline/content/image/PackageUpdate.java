@@ -72,7 +72,9 @@ public final class PackageUpdate {
             PackageReader reader = new PackageReader(file, budget);
             boolean complete = reader.header().contents().blobs().stream()
                     .allMatch(blob -> blob.form() == PackageHeader.Form.INCLUDED);
-            return complete ? Optional.empty() : Optional.of(new PackageUpdate(name, reader, images));
+            return complete || reader.header().isSite()
+                    ? Optional.empty()
+                    : Optional.of(new PackageUpdate(name, reader, images));
         } catch (PackageException e) {
             LOG.trace("{} is not an update of a package: it {}", name, e.getMessage());
             return Optional.empty();
@@ -80,7 +82,7 @@ public final class PackageUpdate {
     }
 
     /** Returns the name of the complete package, {@code NAME-VERSION.tar}. */
-    public String completeName() {
+    public String completeName() throws IOException {
         return reader.application().name() + "-" + reader.application().version() + ".tar";
     }
 
@@ -95,7 +97,8 @@ public final class PackageUpdate {
         return new CompletePackage(name, reader, (layer, offset) -> open(base.get(layer), offset));
     }
 
-    static RefusedException refusal(String name, PackageException e) {
+    /** Returns the refusal of a damaged file with this name. */
+    public static RefusedException refusal(String name, PackageException e) {
         RefusalType type = e.problem() == PackageException.Problem.TRUNCATED ? TRUNCATED : CORRUPT;
         return new RefusedException(type, name + " " + e.getMessage(), e);
     }

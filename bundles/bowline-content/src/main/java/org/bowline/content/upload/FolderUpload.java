@@ -78,6 +78,11 @@ final class FolderUpload implements Closeable {
         return store((chunker, writer) -> cut(name, Kind.IMAGE, content, maxBytes, chunker, writer));
     }
 
+    /** Like {@link #addDecompressed}, but for a file of any kind from a site package. */
+    File addPart(String name, InputStream content) throws IOException {
+        return store((chunker, writer) -> cutAnyKind(name, content, chunker, writer));
+    }
+
     /**
      * Reads a stored file from an offset. The stream does not stop at the end of the file. The caller must close it.
      */
@@ -126,7 +131,7 @@ final class FolderUpload implements Closeable {
     private void readFiles(TarReader tar, Chunker chunker, ChunkWriter writer) throws IOException {
         for (var member = tar.next(); member.isPresent(); member = tar.next()) {
             if (!member.get().directory()) {
-                add(name(member.get().path()), tar.content(), chunker, writer);
+                files.add(cutAnyKind(name(member.get().path()), tar.content(), chunker, writer));
             }
         }
         if (!tar.hasEndMark()) {
@@ -137,10 +142,10 @@ final class FolderUpload implements Closeable {
         }
     }
 
-    private void add(String name, InputStream content, Chunker chunker, ChunkWriter writer) throws IOException {
+    private File cutAnyKind(String name, InputStream content, Chunker chunker, ChunkWriter writer) throws IOException {
         byte[] head = content.readNBytes(FileTypeDetector.LENGTH);
         InputStream all = new SequenceInputStream(new ByteArrayInputStream(head), content);
-        files.add(cut(name, FileTypeDetector.kind(head), all, Long.MAX_VALUE, chunker, writer));
+        return cut(name, FileTypeDetector.kind(head), all, Long.MAX_VALUE, chunker, writer);
     }
 
     /**

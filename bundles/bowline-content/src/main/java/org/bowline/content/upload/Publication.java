@@ -60,12 +60,19 @@ final class Publication {
     /**
      * Adds the upload to the catalog as the newest revision of its name.
      *
-     * @param plain receives the decompressed archive if the upload is a compressed image archive
+     * @param plain receives the decompressed archive if the upload is a compressed image archive, and the files of a
+     *     site package. The header of such a package is the returned item
      * @throws RefusedException if the group refuses the commit, in which case the upload stays open
      */
     CatalogItem publish(OpenUpload upload, OpenUpload.Completed whole, FolderUpload plain) throws IOException {
         UploadDescription description = upload.description();
         Kind kind = FileTypeDetector.kind(upload.begin());
+        Map<FolderUpload.File, Identified> parts =
+                unpackSite(whole.digest(), description.name(), kind, upload.offset(), upload::read, plain);
+        if (!parts.isEmpty()) {
+            List<CatalogItem> items = publish(parts, plain, description.actor());
+            return items.get(items.size() - 1);
+        }
         Identified file = identify(whole.digest(), description.name(), kind, upload.offset(), upload::read, plain);
         if (file.decompressed().isPresent()) {
             return publish(Map.of(file.decompressed().get(), file), plain, description.actor())
@@ -89,18 +96,43 @@ final class Publication {
         Map<FolderUpload.File, Identified> files = new LinkedHashMap<>();
         long imageBytes = 0;
         for (FolderUpload.File file : folder.files()) {
-            Identified identified = identify(
+            Map<FolderUpload.File, Identified> found = unpackSite(
                     file.manifest().content(),
                     file.name(),
                     file.kind(),
                     file.manifest().size(),
                     at -> folder.open(file, at),
                     folder);
-            imageBytes += ImageBudget.size(identified.images());
+            if (found.isEmpty()) {
+                Identified identified = identify(file, folder);
+                found = Map.of(identified.decompressed().orElse(file), identified);
+            }
+            for (Identified one : found.values()) {
+                imageBytes += ImageBudget.size(one.images());
+            }
             ImageBudget.requireFits(imageBytes); // check early, before the names of 2000 archives fill the heap
-            files.put(identified.decompressed().orElse(file), identified);
+            files.putAll(found);
         }
         return publish(files, folder, actor);
+    }
+
+    /** Returns no files unless the upload is a site package; see {@link SitePackageUpload#unpack}. */
+    private Map<FolderUpload.File, Identified> unpackSite(
+            Digest digest, String name, Kind kind, long size, ImageArchive.Source bytes, FolderUpload target)
+            throws IOException {
+        if (kind != Kind.IMAGE) {
+            return Map.of();
+        }
+        var site = new SitePackageUpload(name, target, this::isInCatalog, file -> identify(file, target));
+        try (InputStream in = new LimitedInput(bytes.open(0), size)) {
+            return store.parse(digest, () -> site.unpack(in));
+        }
+    }
+
+    private Identified identify(FolderUpload.File file, FolderUpload folder) throws IOException {
+        Manifest manifest = file.manifest();
+        return identify(
+                manifest.content(), file.name(), file.kind(), manifest.size(), at -> folder.open(file, at), folder);
     }
 
     private List<CatalogItem> publish(Map<FolderUpload.File, Identified> files, FolderUpload folder, Actor actor)

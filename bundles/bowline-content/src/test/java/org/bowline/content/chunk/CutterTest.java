@@ -1,5 +1,6 @@
 package org.bowline.content.chunk;
 
+import org.bowline.base.application.SiteManifest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -38,6 +39,15 @@ class CutterTest {
         for (byte[] archive : List.of(Tars.of(gzip, plain), mixedArchive())) {
             assertThat(cut(archive)).containsSequence(cut(plain)).containsSequence(cut(gzip));
         }
+    }
+
+    @Test
+    void thePartsOfASitePackageShareTheChunksOfTheirLargeMembers() throws IOException {
+        byte[] notAnArchive = Tars.member(2 * MIB);
+        byte[] site = Tars.in(SiteManifest.PARTS, Tars.of(gzip), notAnArchive, Tars.member(700), Tars.of(plain));
+
+        assertThat(cut(site)).containsSequence(cut(gzip)).containsSequence(cut(plain));
+        assertThat(FastCdcTest.cut(site, 333)).isEqualTo(cut(site));
     }
 
     @Test

@@ -10,9 +10,14 @@ public final class Tars {
 
     /** Builds an archive from the given entries, using each entry's length as its name. */
     public static byte[] of(byte[]... members) {
+        return in("blobs/", members);
+    }
+
+    /** Like {@link #of}, but with the entries in the given directory, which ends with a slash. */
+    public static byte[] in(String directory, byte[]... members) {
         ByteArrayOutputStream tar = new ByteArrayOutputStream();
         for (byte[] member : members) {
-            tar.writeBytes(TarHeader.of("blobs/" + member.length, member.length));
+            tar.writeBytes(TarHeader.of(directory + member.length, member.length));
             tar.writeBytes(member);
             tar.writeBytes(new byte[TarHeader.padding(member.length)]);
         }
