@@ -1,5 +1,6 @@
 package org.bowline.monitoring.shell;
 
+import org.bowline.spi.monitoring.SiteStatusSource;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.karaf.shell.api.action.Command;
@@ -7,7 +8,6 @@ import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
-import org.bowline.monitoring.status.SiteStatusReader;
 import org.bowline.spi.metrics.UsageHistory;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.State;
@@ -48,7 +48,7 @@ public final class StatusCommand extends ListingCommand {
         if (usage != null) {
             return printUsage(out, service(UsageHistory.class).summarise(usage));
         }
-        SiteStatus status = service(SiteStatusReader.class).read();
+        SiteStatus status = service(SiteStatusSource.class).read();
         if (isHumanReadable()) {
             out.line("%s\n", coloured(verdict(status.state()), status.state()));
         }

@@ -1,5 +1,6 @@
 package org.bowline.monitoring.status;
 
+import org.bowline.spi.monitoring.SiteStatusSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,9 +49,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-@Component(service = {SiteStatusReader.class, Routes.class, ProtocolHandler.class})
+@Component(service = {SiteStatusSource.class, Routes.class, ProtocolHandler.class})
 @RoutePaths("/site-status")
-public final class SiteStatusReader implements Routes, ProtocolHandler {
+public final class SiteStatusReader implements SiteStatusSource, Routes, ProtocolHandler {
     private static final String PROTOCOL = "site-status/1";
     private static final Logger LOG = LoggerFactory.getLogger(SiteStatusReader.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -104,7 +105,7 @@ public final class SiteStatusReader implements Routes, ProtocolHandler {
         rpc = new Rpc(peers, PROTOCOL, TIMEOUT, MAX_RESPONSE);
     }
 
-    /** Returns the status, in which an area is unknown if nothing reports it. Blocks on a voter, unless this is one. */
+    @Override
     public SiteStatus read() {
         Optional<List<HostRow>> hosts = Optional.ofNullable(pairing).map(Pairing::hosts);
         Optional<ClusterView> cluster = Optional.ofNullable(clusters).map(Clusters::view);
