@@ -234,7 +234,7 @@ public final class Applications {
         return installed(state(release));
     }
 
-    private Revision installed(ReleaseState state) throws IOException {
+    Revision installed(ReleaseState state) throws IOException {
         if (state.current().isEmpty()) {
             throw new RefusedException(
                     ApplicationRefusals.NOT_INSTALLED,
@@ -248,7 +248,7 @@ public final class Applications {
         return versions(state(release));
     }
 
-    private VersionChoices versions(ReleaseState state) throws IOException {
+    VersionChoices versions(ReleaseState state) throws IOException {
         Revision current = installed(state);
         List<PackageRow> rows = new ArrayList<>();
         for (ChartPackage one : packages.all()) {
@@ -297,7 +297,7 @@ public final class Applications {
                 .orElse(LogPage.EMPTY);
     }
 
-    private ReleaseState state(ReleaseName release) throws IOException {
+    ReleaseState state(ReleaseName release) throws IOException {
         return ReleaseState.read(release, slice, releases);
     }
 }

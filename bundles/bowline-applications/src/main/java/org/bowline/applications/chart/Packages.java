@@ -110,6 +110,23 @@ public final class Packages {
         return found;
     }
 
+    /**
+     * Returns the only chart in a content item.
+     *
+     * @throws RefusedException {@code CONTENT_NOT_HERE}, {@code application-chart-invalid} or {@code memory-busy}
+     */
+    public ChartPackage inItem(Digest item) throws RefusedException {
+        all(); // scans new items
+        List<ChartPackage> found = byItem.get(item);
+        if (found == null) {
+            throw new RefusedException(Refusal.CONTENT_NOT_HERE, "This host does not have the package " + item);
+        }
+        if (found.size() != 1) {
+            throw new RefusedException(ApplicationRefusals.CHART_INVALID, item + " has " + found.size() + " charts");
+        }
+        return found.get(0);
+    }
+
     private RefusedException ambiguous(ChartPackage found, List<ChartPackage> candidates) throws RefusedException {
         TrustRule rule = trustRule();
         String choices = candidates.stream()

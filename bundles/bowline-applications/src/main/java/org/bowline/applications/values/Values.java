@@ -221,6 +221,42 @@ public final class Values {
         return masked;
     }
 
+    /** Like {@link #masked}, but without the values at these JSON pointers, and the mappings that they leave empty. */
+    public ObjectNode maskedWithout(Collection<String> pointers) {
+        ObjectNode masked = masked();
+        for (String pointer : pointers) {
+            JsonPointer path = JsonPointer.compile(pointer);
+            while (!path.matches() && masked.at(path.head()) instanceof ObjectNode parent) {
+                boolean removed = parent.remove(path.last().getMatchingProperty()) != null;
+                path = removed && parent.isEmpty() ? path.head() : JsonPointer.empty();
+            }
+        }
+        return masked;
+    }
+
+    /** Returns the JSON text of each value by JSON pointer, or {@link Settings#MASK} for a secret. */
+    public Map<String, String> maskedLeaves() {
+        Map<String, String> texts = new TreeMap<>();
+        leaves(tree).forEach((pointer, value) -> texts.put(pointer, value.toString()));
+        secrets().keySet().forEach(pointer -> texts.put(pointer, Settings.MASK));
+        return texts;
+    }
+
+    /** Returns JSON pointers to the masks in a user's input that {@link #with} cannot replace with a current value. */
+    public List<String> missingSecrets(ObjectNode input) {
+        List<String> masks = leaves(input).entrySet().stream()
+                .filter(leaf -> leaf.getValue().asText().equals(Settings.MASK))
+                .map(Map.Entry::getKey)
+                .toList();
+        List<String> unset = masks.stream().filter(pointer -> !has(pointer)).toList();
+        try {
+            with(input, true);
+            return List.of();
+        } catch (RefusedException e) { // if all masks have a value, a list has changed too much to match its items
+            return unset.isEmpty() ? masks : unset;
+        }
+    }
+
     /** Like {@link #masked}, but as YAML. */
     public String maskedYaml() {
         DumperOptions options = new DumperOptions();
