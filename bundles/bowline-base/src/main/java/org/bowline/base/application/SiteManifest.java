@@ -1,11 +1,13 @@
 package org.bowline.base.application;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
+import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.StrictJson;
 import org.bowline.base.release.Envelope;
 
@@ -95,6 +97,11 @@ public record SiteManifest(String name, long version, String definition, List<Pa
     /** Returns a text such as {@code ferry 3}. */
     public String title() {
         return name + " " + version;
+    }
+
+    /** Returns a hash of what the package asks for, including its parts. It does not depend on the recipients. */
+    public String contents() {
+        return Sha256.hex(definition.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the default name of the package's file. */

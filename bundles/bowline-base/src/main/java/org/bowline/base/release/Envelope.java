@@ -31,7 +31,8 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
     private static final int MAX_SIGNATURES = 16;
 
     public Envelope {
-        if (!List.of(TYPE, APPLICATION_TYPE, KUBERNETES_TYPE, PROVIDER_TYPE, SITE_TYPE).contains(payloadType)) {
+        if (!List.of(TYPE, APPLICATION_TYPE, KUBERNETES_TYPE, PROVIDER_TYPE, SITE_TYPE)
+                .contains(payloadType)) {
             throw new IllegalArgumentException("the envelope's payloadType is unknown");
         }
         signatures = List.copyOf(signatures);
