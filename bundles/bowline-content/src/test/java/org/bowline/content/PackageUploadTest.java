@@ -177,12 +177,11 @@ class PackageUploadTest extends ContentSiteFixture {
     }
 
     private static Inventory inventory() throws IOException {
-        StringWriter file = new StringWriter().append(Inventory.FIRST_LINE);
+        StringWriter file = new StringWriter();
         Inventory.writeBase("app 1.0.0", file);
         for (byte[] layer : List.of(COMPRESSED, OLD)) {
             Inventory.writeBlob(digest(layer), new ByteArrayInputStream(layer), file);
         }
-        file.append(Inventory.LAST_LINE);
         Inventory inventory = new Inventory();
         inventory.read(new BufferedReader(new StringReader(file.toString())));
         return inventory;

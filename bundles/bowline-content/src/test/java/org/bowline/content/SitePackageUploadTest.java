@@ -53,8 +53,10 @@ class SitePackageUploadTest extends ContentSiteFixture {
         List<SiteManifest.Part> listed = sorted.stream()
                 .map(part -> new SiteManifest.Part(part.name(), part.blob().digest()))
                 .toList();
-        var manifest = new SiteManifest("ferry", 2, "{}", listed, List.of(new SiteManifest.Recipient("aurora", List.of())));
-        var contents = new PackageHeader.Contents(sorted.stream().map(Part::blob).toList(), List.of());
+        var manifest =
+                new SiteManifest("ferry", 2, "{}", listed, List.of(new SiteManifest.Recipient("aurora", List.of())));
+        var contents =
+                new PackageHeader.Contents(sorted.stream().map(Part::blob).toList(), List.of());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(new PackageHeader(manifest.toEnvelope(), contents).toTar());
         for (Part part : sorted) {
@@ -104,7 +106,10 @@ class SitePackageUploadTest extends ContentSiteFixture {
         assertThat(a.catalog.items())
                 .extracting(CatalogItem::name)
                 .containsExactly("app-1.0.0.tar", "ferry-2.site.tar", "notes");
-        assertThat(a.catalog.item(digest(firstVersion().complete())).orElseThrow().images())
+        assertThat(a.catalog
+                        .item(digest(firstVersion().complete()))
+                        .orElseThrow()
+                        .images())
                 .isNotEmpty();
     }
 
@@ -112,7 +117,9 @@ class SitePackageUploadTest extends ContentSiteFixture {
     void aPackageInAFolderIsUnpackedToo() throws IOException {
         a.uploads.unpack(new ByteArrayInputStream(Tars.of(pack(firstVersion()))), Site.ADMIN);
 
-        assertThat(a.catalog.items()).extracting(CatalogItem::name).containsExactly("app-1.0.0.tar", "ferry-2.site.tar");
+        assertThat(a.catalog.items())
+                .extracting(CatalogItem::name)
+                .containsExactly("app-1.0.0.tar", "ferry-2.site.tar");
     }
 
     @Test

@@ -132,7 +132,8 @@ record SitePackageUpload(String name, FolderUpload target, Predicate<Digest> isI
     private static void requireDigest(FolderUpload.File file, PackageHeader.Blob blob) throws PackageException {
         if (!file.manifest().content().equals(blob.digest())) {
             throw new PackageException(
-                    PackageException.Problem.CORRUPT, "has a copy of " + file.name() + " that does not match its digest");
+                    PackageException.Problem.CORRUPT,
+                    "has a copy of " + file.name() + " that does not match its digest");
         }
     }
 

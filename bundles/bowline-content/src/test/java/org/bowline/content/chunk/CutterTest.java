@@ -1,12 +1,12 @@
 package org.bowline.content.chunk;
 
-import org.bowline.base.application.SiteManifest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.bowline.base.application.SiteManifest;
 import org.bowline.base.archive.TarHeader;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package org.bowline.monitoring.shell;
 
-import org.bowline.spi.monitoring.SiteStatusSource;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.karaf.shell.api.action.Command;
@@ -12,6 +11,7 @@ import org.bowline.spi.metrics.UsageHistory;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.State;
 import org.bowline.spi.monitoring.SiteStatus;
+import org.bowline.spi.monitoring.SiteStatusSource;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ColouredText;
 import org.bowline.spi.shell.CommandOutput;

@@ -1,6 +1,5 @@
 package org.bowline.monitoring.status;
 
-import org.bowline.spi.monitoring.SiteStatusSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +29,7 @@ import org.bowline.spi.monitoring.PlannedRestarts;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.bowline.spi.monitoring.SiteStatus;
+import org.bowline.spi.monitoring.SiteStatusSource;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
