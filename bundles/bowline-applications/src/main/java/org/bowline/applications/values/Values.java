@@ -237,7 +237,7 @@ public final class Values {
     /** Returns the JSON text of each value by JSON pointer, or {@link Settings#MASK} for a secret. */
     public Map<String, String> maskedLeaves() {
         Map<String, String> texts = new TreeMap<>();
-        leaves(tree).forEach((pointer, value) -> texts.put(pointer, value.toString()));
+        leaves(tree).forEach((pointer, value) -> texts.put(pointer, canonical(value)));
         secrets().keySet().forEach(pointer -> texts.put(pointer, Settings.MASK));
         return texts;
     }
@@ -273,12 +273,21 @@ public final class Values {
         return Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .distinct()
                 .sorted()
-                .filter(pointer -> !String.valueOf(before.get(pointer)).equals(String.valueOf(after.get(pointer))))
+                .filter(pointer -> !canonical(before.get(pointer)).equals(canonical(after.get(pointer))))
                 .map(pointer -> new Difference(
                         path(pointer),
                         shown(before.get(pointer), secrets.contains(pointer)),
                         shown(after.get(pointer), secrets.contains(pointer))))
                 .toList();
+    }
+
+    /** Helm stores 1.0 as 1. A missing value yields an empty text. */
+    private static String canonical(@Nullable JsonNode value) {
+        if (value == null) {
+            return "";
+        }
+        boolean whole = value.canConvertToExactIntegral() && value.canConvertToLong();
+        return whole ? String.valueOf(value.asLong()) : value.toString();
     }
 
     private static String shown(@Nullable JsonNode value, boolean secret) {
