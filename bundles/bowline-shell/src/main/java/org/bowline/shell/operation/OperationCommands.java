@@ -91,10 +91,10 @@ public final class OperationCommands {
         protected int run(CommandOutput out) throws Exception {
             String id = required(words, "operation");
             Duration limit = waitTime(wait);
-            Operation operation = new OperationLookup(services()).find(id).operation();
-            if (!limit.isZero()) {
+            if (!limit.isZero()) { // after a restart of the agent, this also waits for the operation's module
                 return follow(out, id, limit);
             }
+            Operation operation = new OperationLookup(services()).find(id).operation();
             print(out, operation, () -> show(out, operation));
             return OK;
         }
