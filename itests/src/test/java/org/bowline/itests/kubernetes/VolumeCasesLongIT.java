@@ -32,7 +32,8 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         String pod = podUid();
 
         assertThat(shell(0, "snapshot:files beside " + name)).contains("rows");
-        assertThat(shell(0, "snapshot:extract beside " + name + " /rows")).isEqualTo("one\n");
+        assertThat(shell(0, "snapshot:files --extract - beside " + name + " /rows"))
+                .isEqualTo("one\n");
         shell(0, "volume:restore beside/data -y --as copy --to-host edge-2 --snapshot " + name);
 
         assertThat(get("pvc copy -n beside").at("/status/phase").asText()).isEqualTo("Bound");
@@ -381,7 +382,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
 
         assertThat(shell(0, "cluster:delete --wait 300 -y")).contains("volume:list");
 
-        assertThat(shell(0, "snapshot:extract adopted " + awaitLastSnapshot(volume) + " /rows"))
+        assertThat(shell(0, "snapshot:files --extract - adopted " + awaitLastSnapshot(volume) + " /rows"))
                 .isEqualTo("one\n");
         shell(0, prepareBackup());
         assertThat(rowsInBackup()).hasContent("one");
