@@ -1,7 +1,10 @@
 package org.bowline.applications;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.api.settings.Settings;
 import org.bowline.applications.api.Deployments;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
@@ -51,8 +55,10 @@ public final class DesiredStates implements Deployments {
      *
      * @param state empty if the site has no cluster
      * @param values those that the next revision starts from
+     * @param generated JSON pointers to the values that the chart has Bowline generate
      */
-    private record Current(ChartPackage source, Optional<ReleaseState> state, Values values) {
+    private record Current(
+            ChartPackage source, Optional<ReleaseState> state, Values values, Collection<String> generated) {
         boolean isInstalled() {
             return state.flatMap(ReleaseState::current).isPresent();
         }
@@ -138,7 +144,12 @@ public final class DesiredStates implements Deployments {
         ChartPackage source = packages.inItem(desired.item());
         TrustRule rule = packages.trustRule();
         return rule.assess(new TrustRule.Code(
-                source.title(), source.verify(rule), Optional.of(source.item().addedBy()), List.of(), List.of(), false));
+                source.title(),
+                source.verify(rule),
+                Optional.of(source.item().addedBy()),
+                List.of(),
+                List.of(),
+                false));
     }
 
     @Override
@@ -154,7 +165,8 @@ public final class DesiredStates implements Deployments {
     private Applications.Proposal propose(Desired desired, Actor actor) throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("The chart with its values")) {
             Current current = read(desired, budget);
-            Optional<String> values = Optional.of(desired.values());
+            Optional<String> values =
+                    Optional.of(input(desired, current, budget).toString());
             Optional<List<String>> generate = Optional.of(unset(desired, next(desired, current, budget)));
             ReleaseName release = release(desired.name(), desired.namespace());
             if (current.isInstalled() && runsPackage(current)) {
@@ -186,7 +198,8 @@ public final class DesiredStates implements Deployments {
         }
         ChartPackage source = packages.find(id.get().value());
         try (MemoryBudget budget = MemoryBudget.open("The chart")) {
-            SchemaSecrets schema = SchemaSecrets.of(packages.files(source, budget).schema(), budget);
+            SchemaSecrets schema =
+                    SchemaSecrets.of(packages.files(source, budget).schema(), budget);
             ObjectNode values = revision.values().declaring(schema.all()).maskedWithout(schema.generated());
             return new Export(source.item().name(), source.envelope().isPresent(), values.toString());
         }
@@ -196,23 +209,40 @@ public final class DesiredStates implements Deployments {
         ChartPackage source = packages.inItem(desired.item());
         SchemaSecrets schema = SchemaSecrets.of(packages.files(source, budget).schema(), budget);
         if (kubernetes.clusterId().isEmpty()) {
-            return new Current(source, Optional.empty(), Values.NONE.declaring(schema.all()));
+            return new Current(source, Optional.empty(), Values.NONE.declaring(schema.all()), schema.generated());
         }
         ReleaseState state = applications.state(release(desired.name(), desired.namespace()));
-        return new Current(source, Optional.of(state), origins.values(state).declaring(schema.all()));
+        return new Current(
+                source, Optional.of(state), origins.values(state).declaring(schema.all()), schema.generated());
     }
 
     private boolean runsPackage(Current current) throws IOException {
-        Optional<Digest> installed = applications.versions(current.state().orElseThrow()).installed();
+        Optional<Digest> installed =
+                applications.versions(current.state().orElseThrow()).installed();
         return installed.equals(Optional.of(current.source().id()));
     }
 
     private static Values next(Desired desired, Current current, MemoryBudget budget) throws RefusedException {
-        return current.values().with(Values.parse(desired.values(), budget), true);
+        return current.values().with(input(desired, current, budget), true);
+    }
+
+    /** An empty value would have a generated password replaced, and lock the application out of its database. */
+    private static ObjectNode input(Desired desired, Current current, MemoryBudget budget) throws RefusedException {
+        ObjectNode input = Values.parse(desired.values(), budget);
+        List<String> generated = new ArrayList<>(desired.generate());
+        generated.addAll(current.generated());
+        for (String pointer : generated) {
+            if (input.at(pointer).asText("").isEmpty() && current.values().has(pointer)) {
+                Values.put(input, pointer, TextNode.valueOf(Settings.MASK));
+            }
+        }
+        return input;
     }
 
     private static List<String> unset(Desired desired, Values values) {
-        return desired.generate().stream().filter(pointer -> !values.has(pointer)).toList();
+        return desired.generate().stream()
+                .filter(pointer -> !values.has(pointer))
+                .toList();
     }
 
     private static ReleaseName release(String name, String namespace) throws RefusedException {

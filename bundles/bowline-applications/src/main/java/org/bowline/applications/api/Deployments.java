@@ -64,7 +64,7 @@ public interface Deployments {
     /**
      * An installed application.
      *
-     * @param health as in its status, such as {@code healthy} or {@code down}
+     * @param health as in its status, such as {@code degraded} or {@code down}
      */
     record Installed(String name, String namespace, String chart, String version, String health) {}
 

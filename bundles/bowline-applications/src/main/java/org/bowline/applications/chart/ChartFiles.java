@@ -28,7 +28,7 @@ public record ChartFiles(byte[] archive, String values, String schema) {
     private static final int TEXT_COST = 14;
 
     /** @throws RefusedException {@code application-chart-invalid}, or if the budget is exhausted */
-    static ChartFiles read(byte[] archive, MemoryBudget budget) throws IOException {
+    public static ChartFiles read(byte[] archive, MemoryBudget budget) throws IOException {
         Map<String, String> files = new HashMap<>();
         try (InputStream in = new BoundedGzipInputStream(new ByteArrayInputStream(archive))) {
             TarReader tar = new TarReader(in, problem -> new IOException("the archive " + problem));

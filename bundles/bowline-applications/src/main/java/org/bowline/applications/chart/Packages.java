@@ -167,6 +167,15 @@ public final class Packages {
         }
     }
 
+    /** Returns {@link #all} charts for display. */
+    public List<PackageRow> rows() throws IOException {
+        List<PackageRow> rows = new ArrayList<>();
+        for (ChartPackage one : all()) {
+            rows.add(row(one));
+        }
+        return rows;
+    }
+
     /** Checks the signatures against this host's trusted publishers, and returns the result for display. */
     public PackageRow row(ChartPackage source) throws IOException {
         CatalogItem item = source.item();
