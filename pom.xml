@@ -369,6 +369,11 @@
         </exclusions>
       </dependency>
       <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
+        <version>${version.slf4j}</version>
+      </dependency>
+      <dependency>
         <groupId>org.htmlunit</groupId>
         <artifactId>htmlunit</artifactId>
         <version>${version.htmlunit}</version>

@@ -48,6 +48,7 @@
     <module>bowline-ingress</module>
     <module>bowline-network-policy</module>
     <module>bowline-graphs</module>
+    <module>bowline-site</module>
   </modules>
 
   <!-- For a module with src/main/ui or docs; see docs/ui-extensions.md. -->

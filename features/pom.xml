@@ -149,6 +149,12 @@
     </dependency>
     <dependency>
       <groupId>org.bowline</groupId>
+      <artifactId>bowline-site</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bowline</groupId>
       <artifactId>bowline-join-tokens</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

@@ -40,6 +40,22 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Only "bowline pack" uses these, to check a site file. -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -100,6 +116,9 @@
                   <fileset dir="${maven.multiModuleProjectDirectory}/cli/src/main/sh" />
                 </copy>
                 <copy file="${org.bowline:bowline-cli:jar}" tofile="${home}/lib/bowline/bowline-cli.jar" />
+                <copy file="${com.networknt:json-schema-validator:jar}" todir="${home}/lib/bowline/pack" />
+                <copy file="${org.slf4j:slf4j-api:jar}" todir="${home}/lib/bowline/pack" />
+                <copy file="${org.slf4j:slf4j-nop:jar}" todir="${home}/lib/bowline/pack" />
                 <copy todir="${home}">
                   <fileset dir="${maven.multiModuleProjectDirectory}" includes="LICENSE,README.md,CONTRIBUTING.md,docs/**" />
                 </copy>

@@ -35,6 +35,7 @@
     <feature version="${project.version}">bowline-ingress</feature>
     <feature version="${project.version}">bowline-network-policy</feature>
     <feature version="${project.version}">bowline-graphs</feature>
+    <feature version="${project.version}">bowline-site</feature>
   </feature>
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
@@ -204,6 +205,11 @@
   <feature name="bowline-graphs" version="${project.version}" description="Graphs of hosts, applications and volumes">
     <feature version="${project.version}" dependency="true">bowline-volumes</feature>
     <bundle>mvn:org.bowline/bowline-graphs/${project.version}</bundle>
+  </feature>
+
+  <feature name="bowline-site" version="${project.version}" description="Applies site packages and writes receipts">
+    <feature version="${project.version}" dependency="true">bowline-applications</feature>
+    <bundle>mvn:org.bowline/bowline-site/${project.version}</bundle>
   </feature>
 
   <feature name="bowline-ingress" version="${project.version}" description="Serves Ingresses with Traefik and HTTPS">

@@ -9,8 +9,6 @@ import {
   PageHead,
   StatusProblem,
   UploadButton,
-  url,
-  Icon,
   useStatus,
   useAgent,
   useEffect,
@@ -42,7 +40,6 @@ function ApplicationsPage() {
   const noCluster = clusters !== null && !isKubernetes(clusters.cluster);
   const name = useQuery('name');
   const wanted = useQuery('install');
-  const notOperator = useRole('operator');
   const noQuorum = useQuorum();
   const page: Context = {
     applications: list?.items ?? [],
@@ -64,11 +61,6 @@ function ApplicationsPage() {
   const overview = (
     <>
       <PageHead title="Applications">
-        {!notOperator && (
-          <a class="button" href={url('/application-packages/inventory')} download>
-            <Icon name="download" /> Download inventory
-          </a>
-        )}
         <UploadButton />
       </PageHead>
       {notices}
@@ -156,7 +148,7 @@ const HELP = {
   about:
     'A package is one file that contains a Helm chart and its images. Create it with “bowline pack”, upload it ' +
     'here, and install it from a control-plane node. A failed upgrade is rolled back automatically. To make the ' +
-    'next package smaller, download the inventory and pass it to “bowline pack --have”.',
+    'next package smaller, download a receipt on the Site packages page and pass it to “bowline pack --have”.',
   commands: {
     'content:add FILE': 'Upload a package',
     'app:list --packages': 'List the packages',
@@ -211,7 +203,6 @@ export default {
     'application.cancel': 'Cancellation of an application change',
     'application.configure': 'Application configuration',
     'application.install': 'Application installation',
-    'application.inventory': 'Inventory download',
     'application.package-remove': 'Package removal',
     'application.restart': 'Application restart',
     'application.rollback': 'Application rollback',

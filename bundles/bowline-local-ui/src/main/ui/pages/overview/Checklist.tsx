@@ -138,7 +138,8 @@ function addKubernetes(clusters: Clusters, isUploading: boolean): Step {
   const text = (
     <>
       Upload a Kubernetes bundle. To make one, run <code>bowline pack kubernetes VERSION</code> on a computer with
-      internet access. You can select your application’s package at the same time.
+      internet access. You can select your application’s package at the same time. If you were given a site package,
+      upload only that.
     </>
   );
   return { title, state: 'open', text, actions: <UploadButton /> };

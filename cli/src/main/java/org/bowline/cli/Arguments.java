@@ -50,7 +50,7 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             To send a local file that the agent cannot read, write its name as @FILE.
 
             Commands for Kubernetes:
-              pack      Build an application package or a Kubernetes bundle (needs no agent)
+              pack      Build a site package, an application package or a Kubernetes bundle (needs no agent)
               backup    Verify a backup, or extract files from its volumes (needs no agent)
               kubectl   Run kubectl as the cluster's administrator (as root, on a control-plane node)
               helm      Run Helm in the same way
@@ -58,8 +58,8 @@ record Arguments(boolean help, boolean version, Path base, String host, List<Str
             Commands for releases (only deploy needs an agent):
               keygen    Generate a publisher's key pair
               release   Build an unsigned release
-              sign      Sign a release, an application package, a Kubernetes bundle or a provider
-              show      Show and verify any of these files
+              sign      Sign a release, a package, a Kubernetes bundle or a provider
+              show      Show and verify any of these files, or the receipts of sites
               deploy    Build, sign, upload and roll out a release
 
             Exit codes: 0 success, 1 internal error, 2 usage error, 3 not allowed, 4 not found,

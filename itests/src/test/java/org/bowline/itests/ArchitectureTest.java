@@ -53,6 +53,7 @@ class ArchitectureTest {
             Map.entry("driver", 8),
             Map.entry("applications", 10),
             Map.entry("graphs", 10),
+            Map.entry("site", 11),
             Map.entry("volumes", 9),
             Map.entry("ingress", 9),
             Map.entry("network-policy", 9),

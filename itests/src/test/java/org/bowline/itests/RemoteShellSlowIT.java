@@ -159,7 +159,7 @@ class RemoteShellSlowIT {
         laptop.on(3, "viewer", "backup:etcd", "--create");
         laptop.on(3, "viewer", "ingress:certificate", "--remove", "1");
         laptop.on(3, "viewer", "ingress:certificate", "chain.pem");
-        laptop.on(3, "viewer", "app:list", "--inventory=-");
+        laptop.on(3, "viewer", "site:export", "--receipt");
         assertThat(laptop.on(0, "viewer", "help").output())
                 .contains("host:list")
                 .doesNotContain("link:token");
@@ -314,6 +314,7 @@ class RemoteShellSlowIT {
                 .map(help -> help.strip().split("\\s")[0])
                 // These commands print nothing without a Kubernetes cluster.
                 .filter(command -> !command.matches("backup:etcd|cluster:(check|recover)|ingress:.*|kubeconfig:.*"))
+                .filter(command -> !command.equals("site:apply")) // see SiteSlowIT
                 .filter(command -> !command.matches("(app|volume|snapshot):(?!list|packages).*"))
                 .toList();
 

@@ -130,4 +130,17 @@ public final class TestAgents {
         String ip = "127.0.0.1";
         return new AgentFiles(name, ip, Ports.free(ip), Ports.free(ip), adminHash, AgentFiles.secret(), "");
     }
+
+    /** Copies the installation directory into a folder, and returns the copy, which does not start the given module. */
+    public static Path homeWithout(String feature, Path folder) throws IOException {
+        Path home = folder.resolve(home().getFileName());
+        ExternalProgram.run("cp", "-a", home().toString(), home.toString());
+        Path features = home.resolve("etc/org.apache.karaf.features.cfg");
+        Files.writeString(
+                features,
+                Files.readString(features).replaceAll(", " + feature + "/[\\w.-]+|" + feature + "/[\\w.-]+, ", ""));
+        Path startup = home.resolve("etc/startup.properties");
+        Files.writeString(startup, Files.readString(startup).replaceAll("(?m)^.*/" + feature + "/.*\n", ""));
+        return home;
+    }
 }

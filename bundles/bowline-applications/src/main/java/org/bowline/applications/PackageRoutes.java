@@ -3,6 +3,7 @@ package org.bowline.applications;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.bowline.applications.chart.Packages;
 import org.bowline.applications.model.PackageRow;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.applications.model.ValuesForm;
@@ -23,14 +24,14 @@ import org.osgi.service.component.annotations.Reference;
 public final class PackageRoutes implements Routes {
     static final String PATH = "/application-packages";
 
-    private final PackageLibrary library;
+    private final Packages packages;
     private final Applications applications;
     private final StatusMonitor monitor;
 
     @Activate
     public PackageRoutes(
-            @Reference PackageLibrary library, @Reference Applications applications, @Reference StatusMonitor monitor) {
-        this.library = library;
+            @Reference Packages packages, @Reference Applications applications, @Reference StatusMonitor monitor) {
+        this.packages = packages;
         this.applications = applications;
         this.monitor = monitor;
     }
@@ -38,21 +39,13 @@ public final class PackageRoutes implements Routes {
     @Override
     public List<Route> routes() {
         return List.of(
-                Route.of("GET", PATH, Role.VIEWER, exchange -> exchange.respond(new ItemList<>(library.list())))
+                Route.of("GET", PATH, Role.VIEWER, exchange -> exchange.respond(new ItemList<>(packages.rows())))
                         .describedAs("Lists the installable charts in the content, newest first.")
                         .returnsList(PackageRow.class),
-                Route.of("GET", PATH + "/inventory", Role.OPERATOR, this::inventory)
-                        .describedAs("Downloads the list of layers that the site has, for bowline pack --have.")
-                        .returns(200, "application/octet-stream"),
                 Route.of("GET", PATH + "/{id}/form", Role.DEPLOYER, this::form)
                         .describedAs("Returns a chart's schema and default values.")
                         .withQuery("application", "The application whose current values are included.")
                         .returns(ValuesForm.class));
-    }
-
-    private void inventory(Exchange exchange) throws IOException {
-        exchange.setHeader("Content-Disposition", "attachment; filename=\"site.inventory\"");
-        exchange.stream("application/octet-stream", out -> library.writeInventory(out, exchange.actor()));
     }
 
     private void form(Exchange exchange) throws IOException {

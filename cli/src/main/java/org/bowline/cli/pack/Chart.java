@@ -37,6 +37,9 @@ final class Chart {
     static final String CONFIG_TYPE = "application/vnd.cncf.helm.config.v1+json";
     static final String LAYER_TYPE = "application/vnd.cncf.helm.chart.content.v1.tar+gzip";
 
+    /** Stands for a secret value, which only the site knows. */
+    static final String SECRET_PLACEHOLDER = "placeholderForASecretValue012345";
+
     /** Helm does not evaluate the files that a template reads, so the manifests may contain braces. */
     private static final String TEMPLATE = """
             {{- range $path, $_ := .Files.Glob "manifests/*" }}
@@ -191,7 +194,21 @@ final class Chart {
                 }
             }
         }
-        render(secrets, needs);
+        // The site supplies the values, so the defaults need not satisfy the schema.
+        Path placeholders = Files.writeString(workspace.newFile(), secrets.toString());
+        render(
+                List.of("--skip-schema-validation", "--values=" + placeholders),
+                "Fix the chart, or supply the values that it needs with --set or -f",
+                needs);
+        return needs;
+    }
+
+    /**
+     * Renders the chart as a site would: the values must be complete and valid. Only the rendered images are listed.
+     */
+    Needs check() throws IOException {
+        Needs needs = new Needs(new ArrayList<>(), new OptionalImages(), new SiteRequirements());
+        render(List.of(), "Fix the values. If a variable is at fault, give it an example", needs);
         return needs;
     }
 
@@ -216,14 +233,11 @@ final class Chart {
         }
     }
 
-    private void render(ObjectNode secrets, Needs needs) throws IOException {
-        // The site supplies the values, so the defaults need not satisfy the schema.
-        List<String> arguments =
-                new ArrayList<>(List.of("template", archive.toString(), "--skip-schema-validation", "--include-crds"));
-        arguments.add("--values=" + Files.writeString(workspace.newFile(), secrets.toString()));
+    private void render(List<String> flags, String fix, Needs needs) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("template", archive.toString(), "--include-crds"));
+        arguments.addAll(flags);
         arguments.addAll(options.values);
-        String rendered =
-                helm("render", "Fix the chart, or supply the values that it needs with --set or -f", arguments);
+        String rendered = helm("render", fix, arguments);
         try (MemoryBudget budget = MemoryBudget.open("The rendered chart")) {
             ChartObject.forEachExceptTests(new StringReader(rendered), "", budget, object -> {
                 needs.images().addAll(Manifests.images(object.tree()));
@@ -254,7 +268,7 @@ final class Chart {
                     && (field.path("x-generate").asBoolean()
                             || field.path("writeOnly").asBoolean()
                             || field.path("format").asText().equals("password"))) {
-                values.put(property.getKey(), "placeholderForASecretValue012345");
+                values.put(property.getKey(), SECRET_PLACEHOLDER);
             }
         });
     }

@@ -22,7 +22,7 @@ public final class Pack implements OfflineCommand {
 
     @Override
     public String help() {
-        return PackOptions.HELP + "\n" + PackKubernetes.help();
+        return PackOptions.HELP + "\n" + PackSite.HELP + "\n" + PackKubernetes.help();
     }
 
     @Override
@@ -30,8 +30,15 @@ public final class Pack implements OfflineCommand {
         if (line.nextMatches("kubernetes")) {
             line.next();
             new PackKubernetes(line, log, environment).run(out);
+        } else if (line.nextMatches("--site-schema")) {
+            out.write(new SiteSchema().text());
         } else {
-            new PackApplication(new PackOptions(line), log, environment).run(out);
+            PackOptions options = new PackOptions(line);
+            if (PackSite.isSiteFile(options)) {
+                new PackSite(options, log, environment).run(out);
+            } else {
+                new PackApplication(options, log, environment).run(out);
+            }
         }
     }
 }

@@ -37,10 +37,7 @@ final class PackApplication {
     }
 
     void run(PrintStream out) throws IOException {
-        Inventory site = new Inventory();
-        for (Path file : options.have) {
-            new PackageFile(file).addTo(site);
-        }
+        Inventory site = Destinations.read(options.have).inventory();
         Path directory = Path.of(options.listImages ? System.getProperty("java.io.tmpdir") : "");
         try (Workspace workspace =
                 new Workspace(options.output != null ? options.output : directory.resolve("package"))) {
@@ -171,6 +168,18 @@ final class PackApplication {
         out.printf(
                 "Packed %s %s with %d %s:%n",
                 application.name(), application.version(), images, images == 1 ? "image" : "images");
+        listFiles(files, header, out);
+        String whole = files.get(0).toString().replaceFirst("\\.part\\d+of\\d+$", "");
+        out.println("Upload it in the Local UI, or with: "
+                + (files.size() == 1
+                        ? "bowline content:add " + files.get(0)
+                        : files.stream().map(Path::toString).collect(Collectors.joining(" ", "cat ", ""))
+                                + " | bowline content:add --name "
+                                + Path.of(whole).getFileName()));
+    }
+
+    /** Prints the files of a package with their sizes, and its signer. */
+    static void listFiles(List<Path> files, PackageHeader header, PrintStream out) throws IOException {
         for (Path file : files) {
             long size = Files.size(file);
             out.println("  " + file + " (" + (size < 10 << 20 ? (size >> 10) + " KiB)" : (size >> 20) + " MiB)"));
@@ -184,12 +193,5 @@ final class PackApplication {
         }
         List<String> keys = header.envelope().keys();
         out.println(keys.isEmpty() ? "The package is not signed." : "The package is signed by " + keys.get(0) + ".");
-        String whole = files.get(0).toString().replaceFirst("\\.part\\d+of\\d+$", "");
-        out.println("Upload it in the Local UI, or with: "
-                + (files.size() == 1
-                        ? "bowline content:add " + files.get(0)
-                        : files.stream().map(Path::toString).collect(Collectors.joining(" ", "cat ", ""))
-                                + " | bowline content:add --name "
-                                + Path.of(whole).getFileName()));
     }
 }

@@ -30,7 +30,7 @@ final class PackOptions {
               --optional-images        Add the images that the chart names, but does not use with these values
               --list-images            Print the images, and download none
               --platform OS/ARCH       The platform of the hosts (default: linux/amd64)
-              --have FILE              Omit the layers that are in a site's inventory or an earlier package
+              --have FILE              Omit the layers that are in a site's receipt or an earlier package
               --uncompressed           Store layers uncompressed, so that an update contains only changed
                                        files. This changes the digests of the images.
               --key FILE               Sign the package with a private key from bowline keygen
@@ -82,11 +82,28 @@ final class PackOptions {
             parse(line.next());
         }
         if (sources.isEmpty()) {
-            throw line.usageError("specify what to pack: a chart, manifests, or kubernetes VERSION");
+            throw line.usageError("specify what to pack: a site file, a chart, manifests, or kubernetes VERSION");
         }
         if (platforms.isEmpty()) {
             platforms.add("linux/amd64");
         }
+    }
+
+    private PackOptions(CommandLine line, String source) {
+        this.line = line;
+        sources.add(source);
+    }
+
+    /** Returns the options for one chart of a site file: only those that concern the tools, the images and the key. */
+    PackOptions forChart(String source) {
+        PackOptions derived = new PackOptions(line, source);
+        derived.platforms.addAll(platforms);
+        derived.mirrors.putAll(mirrors);
+        derived.plainHttp.addAll(plainHttp);
+        derived.helm = helm;
+        derived.uncompressed = uncompressed;
+        derived.key = key;
+        return derived;
     }
 
     private void parse(String argument) throws IOException {

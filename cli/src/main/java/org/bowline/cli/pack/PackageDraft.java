@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +136,17 @@ final class PackageDraft {
                 new Digest(layer.path("digest").asText()),
                 layer.path("size").asLong(),
                 Form.INCLUDED);
+    }
+
+    /** Adds a blob of a complete package. The caller closes the content. */
+    void addBlob(Blob blob, InputStream content) throws IOException {
+        if (RegistryClient.MANIFESTS.contains(blob.mediaType())) {
+            add(blob.mediaType(), content.readAllBytes());
+        } else if (isNeeded(blob)) {
+            Path file = workspace.newFile();
+            Files.copy(content, file, StandardCopyOption.REPLACE_EXISTING);
+            addLayer(blob, file);
+        }
     }
 
     /** Returns whether a layer must be added. If the site has it, records it as omitted. */

@@ -45,6 +45,14 @@ final class SiteRequirements {
         }
     }
 
+    /** Returns the ports and routes that no other application can have. */
+    List<Requirement> exclusive() {
+        return requirements.stream()
+                .filter(one -> one.type() == Requirement.Type.LOAD_BALANCER_PORT
+                        || one.type() == Requirement.Type.INGRESS_ROUTE)
+                .toList();
+    }
+
     /** Returns a phrase for each requirement that the chart does not meet itself. */
     List<String> unmet() {
         List<String> unmet = new ArrayList<>();

@@ -12,14 +12,14 @@ import org.bowline.base.trust.SignedArchive;
 import org.bowline.cli.CliException;
 
 /** A Kubernetes bundle or a provider on the local disk. */
-record ArchiveFile(Path path, CodeKind kind) {
+public record ArchiveFile(Path path, CodeKind kind) {
     /** Returns empty if the file is something else. */
     static Optional<ArchiveFile> open(Path file) throws IOException {
         return SignedArchive.kind(() -> Files.newInputStream(file)).map(kind -> new ArchiveFile(file, kind));
     }
 
     /** Returns the envelope, after checking that it describes this file, or empty if the file is not signed. */
-    Optional<Envelope> envelope() throws IOException {
+    public Optional<Envelope> envelope() throws IOException {
         try {
             return SignedArchive.envelope(() -> Files.newInputStream(path));
         } catch (ReleaseFormatException e) {

@@ -18,9 +18,9 @@ import org.bowline.cli.CliException;
  *
  * @param manifest the release's manifest, not yet verified
  */
-record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
+public record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
     /** Opens a release and reads only its envelope. */
-    static ReleaseFile open(Path file) throws IOException {
+    public static ReleaseFile open(Path file) throws IOException {
         return read(file, (reader, in) -> {
             Envelope envelope = reader.envelope();
             return new ReleaseFile(file, envelope, envelope.manifest());
@@ -28,7 +28,7 @@ record ReleaseFile(Path path, Envelope envelope, ReleaseManifest manifest) {
     }
 
     /** Reads all files, and throws if any does not match the manifest. */
-    void verify() throws IOException {
+    public void verify() throws IOException {
         read(path, (reader, in) -> {
             reader.envelope();
             reader.files(manifest, file -> OutputStream.nullOutputStream());

@@ -6,7 +6,9 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.base.release.Envelope;
@@ -16,9 +18,11 @@ import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.OfflineCommand;
 import org.bowline.cli.pack.PackageFile;
+import org.bowline.cli.pack.ShowReceipts;
+import org.bowline.site.file.ReceiptFile;
 import org.jspecify.annotations.Nullable;
 
-/** {@code bowline show}: prints the contents of a release or an application package, and verifies it. */
+/** {@code bowline show}: prints the contents of a release, a package or receipts, and verifies it. */
 final class ShowRelease implements OfflineCommand {
     private static final String PEM = ".pem";
     private static final String VALID = ", valid: ";
@@ -26,16 +30,18 @@ final class ShowRelease implements OfflineCommand {
     @Override
     public String help() {
         return """
-            Usage: bowline show [--publishers DIR] FILE       (or: bowline inspect)
-            Shows the contents and signatures of a release or an application package, and verifies the
-            digests of its files. For a split package, specify the first part.
+            Usage: bowline show [--publishers DIR] FILE...    (or: bowline inspect)
+            Shows the contents and signatures of a release, an application package or a site package,
+            and verifies the digests of its files. For a split package, specify the first part.
             For a Kubernetes bundle or a provider, shows the signatures and checks that they match the file.
+            For a receipt, shows the state of its site. For several receipts, prints one table.
 
               --publishers DIR   Also verify the signatures against the keys in DIR/*.pem. Exits with code 5
                                  if none of these publishers signed the file.
 
             Examples:
               bowline show shop-1.0.0.tar
+              bowline show receipts/*.receipt
               bowline show --publishers /etc/bowline/publishers hello.release
             """;
     }
@@ -43,18 +49,38 @@ final class ShowRelease implements OfflineCommand {
     @Override
     public void run(CommandLine line, PrintStream out) throws IOException {
         @Nullable Path publishers = null;
-        @Nullable Path named = null;
+        List<Path> files = new ArrayList<>();
         while (line.more()) {
             String argument = line.next();
             if (argument.equals("--publishers")) {
                 publishers = line.path(line.value(argument));
-            } else if (named == null) {
-                named = line.input(argument);
             } else {
-                throw line.usageError("specify only one file");
+                files.add(line.input(argument));
             }
         }
-        Path path = line.required(named, "FILE");
+        Path path = line.required(files.isEmpty() ? null : files.get(0), "FILE");
+        if (!hasReceipt(files)) {
+            if (files.size() > 1) {
+                throw line.usageError("specify only one file, or several receipts");
+            }
+            show(path, publishers, out);
+        } else if (publishers == null) {
+            ShowReceipts.show(files, out);
+        } else {
+            throw line.usageError("a receipt is signed by a host, not by a publisher");
+        }
+    }
+
+    private static boolean hasReceipt(List<Path> files) throws IOException {
+        for (Path file : files) {
+            if (ReceiptFile.isReceipt(file)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static void show(Path path, @Nullable Path publishers, PrintStream out) throws IOException {
         Optional<ArchiveFile> archive = ArchiveFile.open(path);
         boolean trusted;
         if (archive.isPresent()) {

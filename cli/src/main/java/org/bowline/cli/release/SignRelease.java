@@ -16,7 +16,7 @@ final class SignRelease implements OfflineCommand {
     public String help() {
         return """
             Usage: bowline sign --key FILE [-o FILE] FILE
-            Adds a publisher's signature to a release, an application package, a Kubernetes bundle or a provider.
+            Adds a publisher's signature to a release, an application or site package, a Kubernetes bundle or a provider.
             An earlier signature by the same key is replaced, and signatures by other keys are kept.
 
               --key FILE           The private key from bowline keygen (Ed25519, unencrypted PKCS#8 PEM)

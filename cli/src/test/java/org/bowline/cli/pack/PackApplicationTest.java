@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.bowline.api.MemoryBudget;
-import org.bowline.base.application.Inventory;
 import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.PackageHeader.Form;
 import org.bowline.base.application.PackageReader;
@@ -136,10 +135,10 @@ class PackApplicationTest {
     @Test
     void anUpdateNeitherDownloadsNorContainsTheLayersOfTheInventory() throws IOException {
         registry.put("2", base, layer(2));
-        String inventory = Inventory.FIRST_LINE + "base app 0.9.0\nblob " + digest(gzip(base)) + "\n";
+        String inventory = "base app 0.9.0\nblob " + digest(gzip(base)) + "\n";
         Path file = Files.writeString(directory.resolve("inventory"), inventory);
         assertRefused("--image web:2 --have " + file, ExitCode.PRECONDITION, file.toString());
-        Files.writeString(file, inventory + Inventory.LAST_LINE);
+        new TestReceipt("aurora").withInventory(inventory).write(file);
 
         byte[] update = pack("--image web:2 --have " + file);
 

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.bowline.itests.Agent;
-import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Releases;
@@ -27,16 +26,8 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
     @BeforeAll
     void startWithoutTheModule() throws IOException {
         Path files = TestAgents.fresh("applications");
-        Path home = files.resolve(TestAgents.home().getFileName());
-        ExternalProgram.run("cp", "-a", TestAgents.home().toString(), home.toString());
-        Path features = home.resolve("etc/org.apache.karaf.features.cfg");
-        Files.writeString(
-                features,
-                Files.readString(features).replaceAll(", " + FEATURE + "/[\\w.-]+|" + FEATURE + "/[\\w.-]+, ", ""));
-        Path startup = home.resolve("etc/startup.properties");
-        Files.writeString(startup, Files.readString(startup).replaceAll("(?m)^.*/" + FEATURE + "/.*\n", ""));
         releases = new Releases(TestAgents.home(), files);
-        site = new KubernetesSite(home);
+        site = new KubernetesSite(TestAgents.homeWithout(FEATURE, files));
         site.beforeFirstStart(agent -> releases.trust(agent.base()));
         site.startLinked(3, "");
     }

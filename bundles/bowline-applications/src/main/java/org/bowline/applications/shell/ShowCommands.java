@@ -12,7 +12,6 @@ import org.apache.karaf.shell.api.console.CommandLine;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.applications.Applications;
-import org.bowline.applications.PackageLibrary;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.model.ApplicationEvent;
@@ -61,33 +60,17 @@ public final class ShowCommands {
             scope = "app",
             name = "list",
             description = "Lists the applications, or the packages that can be installed.")
-    @Examples({"app:list", "app:list --packages", "app:list --inventory site.inventory"})
+    @Examples({"app:list", "app:list --packages"})
     public static final class ListApplications extends ListingCommand {
         @Option(name = "--packages", description = "Lists the installable packages and charts instead, newest first.")
         boolean packages;
 
-        @Option(
-                name = "--inventory",
-                description = "Writes the layers that the site has to this file, or to standard output for -."
-                        + " bowline pack --have reads that list. Requires the operator role.")
-        @Nullable
-        String inventory;
-
         @Override
         protected int run(CommandOutput out) throws Exception {
-            return packages || inventory != null ? listPackages(out) : listApplications(out);
+            return packages ? listPackages(out) : listApplications(out);
         }
 
         private int listPackages(CommandOutput out) throws Exception {
-            if (inventory != null) {
-                require(Role.OPERATOR);
-                PackageLibrary library = service(PackageLibrary.class);
-                write(
-                        out,
-                        inventory.equals("-") ? null : inventory,
-                        bytes -> library.writeInventory(bytes, out.actor()));
-                return OK;
-            }
             Table<PackageRow> table = new Table<PackageRow>()
                     .column("name", PackageRow::name)
                     .column("version", PackageRow::version)
@@ -99,7 +82,7 @@ public final class ShowCommands {
             print(
                     out,
                     table,
-                    service(PackageLibrary.class).list(),
+                    service(Packages.class).rows(),
                     "There are no packages. Create one with bowline pack, and upload it with content:add.");
             return OK;
         }

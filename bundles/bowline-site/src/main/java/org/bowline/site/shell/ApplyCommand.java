@@ -1,0 +1,203 @@
+package org.bowline.site.shell;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.Reason;
+import org.bowline.api.content.Catalog;
+import org.bowline.api.content.CatalogItem;
+import org.bowline.api.content.Uploads;
+import org.bowline.api.plan.Plan;
+import org.bowline.base.yaml.YamlException;
+import org.bowline.base.yaml.YamlParser;
+import org.bowline.base.yaml.YamlSection;
+import org.bowline.site.file.SiteRefusals;
+import org.bowline.site.file.Variable;
+import org.bowline.site.operation.SiteOperations;
+import org.bowline.site.plan.SitePackage;
+import org.bowline.site.plan.SitePackages;
+import org.bowline.site.plan.SitePlanner;
+import org.bowline.site.targets.Targets;
+import org.bowline.spi.rest.ApiJson;
+import org.bowline.spi.rest.Role;
+import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.Examples;
+import org.bowline.spi.shell.OperationCommand;
+import org.bowline.spi.shell.RequiresRole;
+import org.bowline.spi.shell.ServiceWait;
+import org.bowline.spi.shell.UsageException;
+import org.jspecify.annotations.Nullable;
+
+/** {@code site:apply} */
+@Service
+@RequiresRole(Role.DEPLOYER)
+@Command(scope = "site", name = "apply", description = "Uploads a site package, shows its plan, and carries it out.")
+@Examples({
+    "site:apply /media/usb/ferry-1.site.tar",
+    "site:apply ferry:1 --set virtualIp=192.0.2.100 -f @secrets.yaml -y"
+})
+public final class ApplyCommand extends OperationCommand {
+    private static final Duration SYNC_TIMEOUT = Duration.ofHours(1);
+    private static final String RESUME_SECONDS = "86400"; // the longest wait that op:status accepts
+
+    @Option(
+            name = "--set",
+            multiValued = true,
+            description = "Sets a variable that is not secret, as NAME=VALUE. The site remembers it.",
+            valueToShowInHelp = "")
+    List<String> assignments = List.of();
+
+    @Option(
+            name = "-f",
+            aliases = "--values",
+            description =
+                    "A YAML file with the values of variables, including secrets, as @FILE, or - for standard input.")
+    @Nullable
+    String valuesFile;
+
+    @Option(
+            name = "--secret",
+            multiValued = true,
+            description = "Prompts for a secret variable even though it has a value.",
+            valueToShowInHelp = "")
+    List<String> prompted = List.of();
+
+    @Argument(
+            name = "package",
+            multiValued = true,
+            description = "A file to upload, or an uploaded package as NAME:VERSION or by its id.")
+    List<String> words;
+
+    @Override
+    protected int run(CommandOutput out) throws Exception {
+        SitePackage source = service(SitePackages.class).find(uploadIfFile(out, required(words, "package")));
+        Map<String, String> entered = enter(out, source);
+        return confirmAndRun(
+                out, plan(out, source, entered), "Apply " + source.manifest().title() + "?", approval -> {
+                    String id = service(SiteOperations.class)
+                            .apply(source, entered, role(), approval, out.actor())
+                            .id();
+                    out.resumeWith("op:status", id, "--wait", RESUME_SECONDS); // a step can restart this agent
+                    return follow(out, id, SiteRefusals.FAILED)
+                            + " To take the outcome home, run: bowline site:export --receipt >FILE";
+                });
+    }
+
+    /** Returns the id of the uploaded file, or the argument itself if it names a package. */
+    private String uploadIfFile(CommandOutput out, String word) throws IOException, UsageException {
+        if (word.matches("[a-z0-9-]+:\\w+")) {
+            return word;
+        }
+        OptionalLong sent = sentByClient(word);
+        CatalogItem item;
+        try (InputStream in = open(word)) {
+            String name = word.replaceFirst("^@", "").replaceFirst(".*/", "");
+            OptionalLong size = sent.isPresent() ? sent : OptionalLong.of(Files.size(file(word)));
+            out.progress("Uploading %s, %s", name, CommandOutput.size(size.orElseThrow()));
+            item = service(Uploads.class)
+                    .upload(new Uploads.FileMetadata(name, size, Optional.empty()), 0, in, out.actor())
+                    .item();
+        }
+        if (service(SitePackages.class).list().stream()
+                .noneMatch(row -> row.id().equals(item.digest()))) {
+            throw new UsageException(item.name() + " was added to the content, but is not a site package."
+                    + " Create one with: bowline pack site.yaml");
+        }
+        if (sent.isPresent()) { // the file has taken the place of the terminal
+            out.progress("To answer questions about this package, run: bowline site:apply %s", item.digest());
+        }
+        return item.digest().value();
+    }
+
+    private Map<String, String> enter(CommandOutput out, SitePackage source) throws IOException, UsageException {
+        Map<String, String> entered = new LinkedHashMap<>();
+        for (String name : prompted) { // before the file, which the client may send in place of the terminal
+            entered.put(name, out.promptSecret(name + ": "));
+        }
+        entered.putAll(readValues());
+        entered.putAll(assigned(assignments, source.template().variables()));
+        if (!out.isInteractive()) {
+            return entered;
+        }
+        for (SitePlanner.Field field : service(SitePlanner.class).form(source)) {
+            if (field.required() && !entered.containsKey(field.name())) {
+                String question = field.description().isEmpty()
+                        ? field.name() + ": "
+                        : DisplayName.sanitise(field.description(), 500) + " (" + field.name() + "): ";
+                boolean secret = field.type() == Variable.Type.SECRET;
+                entered.put(
+                        field.name(),
+                        secret
+                                ? out.promptSecret(question)
+                                : out.prompt(question).strip());
+            }
+        }
+        return entered;
+    }
+
+    static Map<String, String> assigned(List<String> assignments, List<Variable> variables) throws UsageException {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String assignment : assignments) {
+            String[] parts = assignment.split("=", 2);
+            if (parts.length < 2) {
+                throw new UsageException("--set needs NAME=VALUE.");
+            }
+            if (variables.stream()
+                    .anyMatch(variable -> variable.isSecret() && variable.name().equals(parts[0]))) {
+                throw new UsageException(
+                        parts[0] + " is secret, and other users can see command lines. Use --secret or --values.");
+            }
+            values.put(parts[0], parts[1]);
+        }
+        return values;
+    }
+
+    private Map<String, String> readValues() throws IOException, UsageException {
+        Map<String, String> values = new LinkedHashMap<>();
+        if (valuesFile == null) {
+            return values;
+        }
+        try (MemoryBudget budget = MemoryBudget.open("The file with the variables");
+                InputStream in = valuesFile.equals("-") ? System.in : open(valuesFile)) {
+            byte[] bytes = in.readNBytes(ApiJson.MAX_BODY + 1);
+            if (bytes.length > ApiJson.MAX_BODY) {
+                throw new UsageException("The file with the variables is larger than 64 KiB.");
+            }
+            Optional<YamlSection> file =
+                    YamlParser.parse(bytes, budget).map(root -> new YamlSection("variables", root));
+            file.ifPresent(section -> section.keys()
+                    .forEach(name -> values.put(name, section.text(name).orElse(""))));
+        } catch (YamlException e) {
+            throw new UsageException("The file with the variables is invalid: " + e.getMessage());
+        }
+        return values;
+    }
+
+    /** Waits while the package's files are being copied, because each host checks them for the plan. */
+    private Plan plan(CommandOutput out, SitePackage source, Map<String, String> entered) throws Exception {
+        SitePackages packages = service(SitePackages.class);
+        Targets targets = service(Targets.class);
+        new ServiceWait<>(services(), Catalog.class, Catalog::watch)
+                .until(
+                        catalog -> {
+                            Optional<Reason> copying = packages.unavailableParts(source.manifest(), targets.hosts())
+                                    .filter(Targets::isTemporary);
+                            copying.ifPresent(reason -> out.progressOf(this, "Copying the files to the other hosts"));
+                            return copying.isEmpty();
+                        },
+                        SYNC_TIMEOUT);
+        return service(SiteOperations.class).plan(source, entered, role(), out.actor());
+    }
+}

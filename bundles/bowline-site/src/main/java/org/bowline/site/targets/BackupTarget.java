@@ -1,0 +1,64 @@
+package org.bowline.site.targets;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
+import org.bowline.spi.monitoring.AreaSummary;
+import org.bowline.spi.monitoring.SiteStatusSource;
+import org.bowline.spi.rest.Role;
+
+/** The backup schedule. It works only once it has written a backup, because its disk may be missing. */
+record BackupTarget(SettingTarget setting, SiteStatusSource status) implements Target {
+    @Override
+    public String id() {
+        return setting.id();
+    }
+
+    @Override
+    public String name() {
+        return setting.name();
+    }
+
+    @Override
+    public Comparison compare() throws IOException {
+        return setting.compare();
+    }
+
+    @Override
+    public void require(Role role) throws RefusedException {
+        setting.require(role);
+    }
+
+    @Override
+    public Plan plan(Actor actor) throws IOException {
+        return Plan.titled("Schedule backups, and wait for the first one")
+                .include(setting.plan(actor))
+                .build();
+    }
+
+    @Override
+    public void start(Approval approval, Actor actor) throws IOException {
+        setting.start(approval, actor);
+    }
+
+    @Override
+    public boolean isBusy() {
+        return summary()
+                .filter(backups -> backups.state() == AreaSummary.State.BUSY)
+                .isPresent();
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return summary().filter(backups -> backups.state().needsAttention()).map(AreaSummary::detail);
+    }
+
+    private Optional<AreaSummary> summary() {
+        return status.read().areas().stream()
+                .filter(area -> area.area() == AreaSummary.Area.BACKUPS)
+                .findFirst();
+    }
+}

@@ -1,0 +1,7 @@
+package org.bowline.site.targets;
+
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
+
+/** A host that is to become a node. */
+public record NodeChoice(HostId host, NodeRole role) {}

@@ -1,0 +1,132 @@
+package org.bowline.site.targets;
+
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
+import org.bowline.api.plan.Approval;
+import org.bowline.api.plan.Plan;
+import org.bowline.api.update.ReleaseView;
+import org.bowline.api.update.RolloutView;
+import org.bowline.api.update.Updates;
+import org.bowline.base.application.SiteManifest;
+import org.bowline.spi.rest.Role;
+
+/** A release of Bowline, of some of its modules, or of a plug-in. */
+record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Target {
+    @Override
+    public String id() {
+        return "release/" + release.digest();
+    }
+
+    @Override
+    public String name() {
+        return release.name();
+    }
+
+    @Override
+    public Comparison compare() throws IOException {
+        ReleaseView view = view();
+        String title = view.name() + " " + view.version();
+        Map<String, String> desired = Map.of(Comparison.VERSION, title);
+        boolean installed = !view.parts().isEmpty()
+                && view.parts().stream().allMatch(part -> part.now().equals(Optional.of(part.version())));
+        if (installed) {
+            List<String> remarks = view.refused().filter(reason -> reason.is(Refusal.RELEASE_UNFIT)).stream()
+                    .map(reason -> title + " is skipped, because the site runs its versions. " + reason.detail())
+                    .toList();
+            return Comparison.of(desired, desired, false).withRemarks(remarks);
+        }
+        boolean older = view.refused()
+                .filter(reason -> reason.is(Refusal.RELEASE_OLDER))
+                .isPresent();
+        if (older && view.parts().stream().allMatch(ReleaseTarget::isReached)) { // a later one may have rolled back
+            return Comparison.of(Map.of(), Map.of(), false)
+                    .withRemarks(List.of(title + " is skipped, because the site runs a later release"));
+        }
+        return Comparison.of(Map.of(), desired, true)
+                .withLastFailure(ownRollout().flatMap(RolloutView::reason).orElse(""));
+    }
+
+    private static boolean isReached(ReleaseView.Part part) {
+        return part.now()
+                .filter(now -> Version.parse(now).compareTo(Version.parse(part.version())) >= 0)
+                .isPresent();
+    }
+
+    /** A host verifies a release only when it first needs it, and again after each restart. */
+    private ReleaseView view() throws IOException {
+        updates.plan(release.digest());
+        return updates.view().releases().stream()
+                .filter(one -> one.digest().equals(release.digest()))
+                .filter(one -> one.refused()
+                        .filter(reason -> reason.is(Refusal.CONTENT_NOT_HERE))
+                        .isEmpty())
+                .findFirst()
+                .orElseThrow(
+                        () -> new RefusedException(Refusal.CONTENT_NOT_HERE, name() + " has not been verified yet"));
+    }
+
+    private Optional<RolloutView> ownRollout() {
+        return updates.view().rollout().filter(rollout -> rollout.release().equals(Optional.of(release.digest())));
+    }
+
+    @Override
+    public void require(Role role) throws RefusedException {
+        Target.require(role, Role.DEPLOYER, "Rolling out " + name());
+    }
+
+    @Override
+    public Plan plan(Actor actor) throws IOException {
+        return updates.plan(release.digest());
+    }
+
+    @Override
+    public void start(Approval approval, Actor actor) throws IOException {
+        updates.start(release.digest(), 0, Set.of(), approval, actor);
+    }
+
+    /** Any rollout counts, because it can be the rollback of this release, which this host still runs. */
+    @Override
+    public boolean isBusy() {
+        return updates.view()
+                .rollout()
+                .map(RolloutView::state)
+                .filter(state -> state == RolloutView.State.RUNNING || state == RolloutView.State.PAUSED)
+                .isPresent();
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return updates.view()
+                .rollout()
+                .filter(rollout -> rollout.state() == RolloutView.State.STOPPED)
+                .map(rollout -> "The rollout of %s has stopped: %s"
+                        .formatted(rollout.title(), rollout.reason().orElse("a host has rolled back")));
+    }
+
+    @Override
+    public boolean isPrerequisite() {
+        return true;
+    }
+
+    @Override
+    public boolean mayBeResolvedBy(Target earlier, Reason refusal) {
+        return earlier instanceof ReleaseTarget && refusal.is(Refusal.RELEASE_UNFIT);
+    }
+
+    @Override
+    public Plan outline() throws IOException {
+        Plan refused = updates.plan(release.digest());
+        Plan.Builder plan = Plan.titled(refused.title()).changes(refused.changes());
+        refused.warnings().forEach(plan::warning);
+        refused.consents().forEach(consent -> plan.consent(consent.name(), consent.what()));
+        return plan.build();
+    }
+}

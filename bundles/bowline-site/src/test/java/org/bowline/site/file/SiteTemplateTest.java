@@ -1,0 +1,69 @@
+package org.bowline.site.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.Map;
+import org.bowline.api.settings.Settings;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SiteTemplateTest {
+    private static SiteTemplate template(String json) throws IOException {
+        return new SiteTemplate(new ObjectMapper().readTree(json.replace('\'', '"')));
+    }
+
+    @Test
+    void aWholeReferenceHasTheVariablesTypeAndAValueIsNotExpandedAgain() throws IOException {
+        SiteTemplate template = template("""
+                {'variables': {'count': {'type': 'number'}, 'ship': {}},
+                 'applications': [{'name': 'shop', 'values':
+                    {'replicas': '${count}', 'title': '${ship} has ${count}', 'shell': '$${HOME}'}}]}""");
+
+        JsonNode values = template.resolve(Map.of("count", "2", "ship", "${count}\\"))
+                .applications()
+                .get(0)
+                .values();
+
+        assertThat(values.path("replicas").isIntegralNumber()).isTrue();
+        assertThat(values.path("title").asText()).isEqualTo("${count}\\ has 2");
+        assertThat(values.path("shell").asText()).isEqualTo("${HOME}");
+    }
+
+    @Test
+    void aSecretThatWasNotEnteredIsMaskedSoThatTheSiteKeepsItsValue() throws IOException {
+        SiteTemplate template = template("""
+                {'variables': {'key': {'type': 'secret'}},
+                 'applications': [{'name': 'shop', 'values': {'db': {'password': '${key}'}}}]}""");
+
+        SiteDefinition.Application shop =
+                template.resolve(Map.of()).applications().get(0);
+
+        assertThat(shop.values().at("/db/password").asText()).isEqualTo(Settings.MASK);
+        assertThat(shop.secrets()).isEqualTo(Map.of("/db/password", "key"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            /kubernetes/name          | {'kubernetes': {'name': '${typo}'}}
+            /variables/idle           | {'variables': {'idle': {}}}
+            /variables/s/default      | {'variables': {'s': {'type': 'secret', 'default': 'x'}}}
+            /variables/a/default      | {'variables': {'a': {'type': 'address', 'default': 'x'}}}
+            /kubernetes/name          | {'variables': {'s': {'type': 'secret'}}, 'kubernetes': {'name': '${s}'}}
+            /settings/a/b             | {'variables': {'s': {'type': 'secret'}}, 'settings': {'a': {'b': 'x${s}'}}}
+            /kubernetes/controlPlane  | {'kubernetes': {'controlPlane': 2}}
+            /kubernetes               | {'kubernetes': {'controlPlane': ['a'], 'workers': ['a']}}
+            /applications/1           | {'applications': [{'name': 'a'}, {'name': 'a', 'namespace': 'a'}]}
+            /firewall                 | {'firewall': true}
+            """)
+    void anErrorNamesItsPlace(String pointer, String file) {
+        assertThatExceptionOfType(SiteFileException.class)
+                .isThrownBy(() -> template(file).resolve(Map.of()))
+                .extracting(SiteFileException::pointer)
+                .isEqualTo(pointer);
+    }
+}

@@ -1,0 +1,144 @@
+package org.bowline.cli.pack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bowline.api.DisplayName;
+import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
+import org.bowline.base.application.Manifests;
+import org.bowline.base.yaml.YamlDocuments;
+import org.bowline.base.yaml.YamlException;
+import org.bowline.cli.CliException;
+import org.bowline.site.file.Pointers;
+import org.bowline.site.file.SiteFileException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/** A site file on the local disk, which can report a problem with its line. Not thread-safe. */
+final class SiteDocument {
+    private static final int MAX_SIZE = 512 << 10; // bytes; the site reads the envelope into memory
+
+    private final Path path;
+    private final Map<String, Integer> lines = new HashMap<>(); // by JSON pointer
+    private final List<SiteFileException> problems = new ArrayList<>();
+    private final JsonNode json;
+
+    SiteDocument(Path path) throws IOException {
+        this.path = path;
+        json = read(path, true);
+    }
+
+    /** Returns the document, which the caller may change. */
+    JsonNode json() {
+        return json;
+    }
+
+    /** Resolves a path that the file contains. */
+    Path resolve(String relative) {
+        return path.resolveSibling(relative);
+    }
+
+    /** Reads a YAML file that the site file refers to. */
+    JsonNode include(Path file) throws IOException {
+        return read(file, false);
+    }
+
+    private JsonNode read(Path file, boolean recordLines) throws IOException {
+        if (Files.size(file) > MAX_SIZE) {
+            throw CliException.preconditionFailed(file + " is larger than 512 KiB", "Check the path");
+        }
+        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        List<JsonNode> documents = new ArrayList<>();
+        try (MemoryBudget budget = MemoryBudget.open(file.toString())) {
+            Manifests.forEachDocument(new StringReader(text), budget, documents::add);
+            YamlDocuments.forEach(
+                    new StringReader(text), budget, root -> index("", root, recordLines ? lines : new HashMap<>()));
+        } catch (YamlException | RefusedException e) {
+            throw CliException.preconditionFailed(file + ", " + e.getMessage(), "Fix the file");
+        }
+        if (documents.size() != 1 || !documents.get(0).isObject()) {
+            throw CliException.preconditionFailed(file + " must be a single YAML mapping", "Fix the file");
+        }
+        return documents.get(0);
+    }
+
+    private static void index(String pointer, Node node, Map<String, Integer> lines) {
+        if (node instanceof MappingNode mapping) {
+            for (NodeTuple entry : mapping.getValue()) {
+                String key = ((ScalarNode) entry.getKeyNode()).getValue();
+                String child = Pointers.child(pointer, key);
+                if (lines.put(child, entry.getKeyNode().getStartMark().getLine() + 1) != null) {
+                    throw new YamlException(entry.getKeyNode(), DisplayName.sanitise(key, 100) + " is defined twice");
+                }
+                index(child, entry.getValueNode(), lines);
+            }
+        } else if (node instanceof SequenceNode list) {
+            for (int i = 0; i < list.getValue().size(); i++) {
+                lines.put(
+                        pointer + "/" + i, list.getValue().get(i).getStartMark().getLine() + 1);
+                index(pointer + "/" + i, list.getValue().get(i), lines);
+            }
+        }
+    }
+
+    /** Checks one place in the file. */
+    interface Check {
+        void run() throws IOException;
+    }
+
+    /** Runs a check, and keeps its failure for {@link #requireNoProblems}, so that one run reports several. */
+    void check(String pointer, Check check) throws IOException {
+        try {
+            check.run();
+        } catch (SiteFileException e) {
+            report(e);
+        } catch (CliException | RefusedException e) {
+            report(new SiteFileException(pointer, String.valueOf(e.getMessage())));
+        }
+    }
+
+    void report(SiteFileException problem) {
+        problems.add(problem);
+    }
+
+    /** @throws CliException that lists the reported problems in the order of their lines */
+    void requireNoProblems() throws CliException {
+        if (problems.isEmpty()) {
+            return;
+        }
+        String list = problems.stream()
+                .sorted(Comparator.comparingInt(problem -> line(problem.pointer())))
+                .map(this::describe)
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        throw CliException.preconditionFailed("The site file is not valid:\n" + list, "No package was written");
+    }
+
+    private String describe(SiteFileException problem) {
+        String place = problem.pointer().isEmpty() ? "" : Pointers.toPath(problem.pointer()) + ": ";
+        String message = String.valueOf(problem.getMessage()).replace("\n", "\n    ");
+        return "  %s, line %d: %s%s".formatted(path, line(problem.pointer()), place, message);
+    }
+
+    /** A value that is missing, or that comes from another file, gets the line of its parent. */
+    private int line(String pointer) {
+        return pointer.isEmpty()
+                ? 1
+                : Optional.ofNullable(lines.get(pointer))
+                        .orElseGet(() -> line(pointer.substring(0, pointer.lastIndexOf('/'))));
+    }
+}

@@ -1,0 +1,80 @@
+package org.bowline.cli.pack;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.JsonNodePath;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.PathType;
+import com.networknt.schema.SchemaValidatorsConfig;
+import com.networknt.schema.SpecVersion;
+import com.networknt.schema.ValidationMessage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.bowline.base.json.Json;
+import org.bowline.site.file.Pointers;
+import org.bowline.site.file.SiteFileException;
+import org.bowline.site.file.SiteTemplate;
+
+/** The JSON Schema of a site file. A subschema's {@code title} completes the message "expected …". */
+final class SiteSchema {
+    private final byte[] text;
+    private final JsonNode tree;
+
+    SiteSchema() throws IOException {
+        try (InputStream in = SiteTemplate.class.getResourceAsStream("site.schema.json")) {
+            text = in.readAllBytes();
+        }
+        tree = Json.MAPPER.readTree(text);
+    }
+
+    /** Returns the schema's file. */
+    byte[] text() {
+        return text.clone();
+    }
+
+    /** Returns whether a field of one of Bowline's own settings is secret; empty for the setting of a plug-in. */
+    Optional<Boolean> isSecret(String pid, String field) {
+        JsonNode setting = tree.at("/properties/settings/properties").path(pid);
+        String type = setting.path("properties").path(field).path("$ref").asText();
+        return setting.isMissingNode() ? Optional.empty() : Optional.of(type.equals("#/$defs/secret"));
+    }
+
+    /** Returns all violations. Their messages never quote a value. */
+    List<SiteFileException> validate(JsonNode file) {
+        SchemaValidatorsConfig config = SchemaValidatorsConfig.builder()
+                .pathType(PathType.JSON_POINTER)
+                .locale(Locale.ENGLISH)
+                .build();
+        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                .getSchema(tree, config)
+                .validate(file)
+                .stream()
+                .map(this::describe)
+                .toList();
+    }
+
+    private SiteFileException describe(ValidationMessage violation) {
+        String pointer = violation.getInstanceLocation().toString();
+        JsonNode subschema = tree;
+        JsonNodePath keyword = violation.getSchemaLocation().getFragment();
+        for (int i = 0; i < keyword.getNameCount() - 1; i++) {
+            subschema = subschema.path(keyword.getName(i));
+        }
+        if (violation.getType().equals("additionalProperties")) {
+            List<String> valid = subschema
+                    .path("properties")
+                    .propertyStream()
+                    .map(Map.Entry::getKey)
+                    .toList();
+            return new SiteFileException(
+                    Pointers.child(pointer, violation.getProperty()),
+                    "unknown key; the valid keys are " + String.join(", ", valid));
+        }
+        boolean titled = subschema.has("title") && List.of("pattern", "type").contains(violation.getType());
+        return new SiteFileException(
+                pointer, titled ? "expected " + subschema.path("title").asText() : violation.getError());
+    }
+}

@@ -1,0 +1,91 @@
+package org.bowline.cli.pack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.bowline.cli.ExitCode;
+import org.bowline.cli.release.Offline;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Covers site files and receipts without charts. {@code SitePackageLongIT} uses Helm and a Kubernetes bundle. */
+class PackSiteTest {
+    private static final String SETTINGS = "settings: {bowline.ingress: {domain: ship.internal}}";
+
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+
+    @TempDir
+    Path directory;
+
+    private int offline(String line) {
+        log.reset();
+        PrintStream stream = new PrintStream(log, true, UTF_8);
+        return Offline.run(List.of(line.split(" ")), stream, stream, (words, out) -> ExitCode.NO_AGENT)
+                .orElseThrow();
+    }
+
+    /** The body begins in line 3. */
+    private int pack(String body, String options) throws IOException {
+        Path file = Files.writeString(directory.resolve("site.yaml"), "name: ferry\nversion: 2\n" + body);
+        return offline("pack " + file + " -o " + directory.resolve("site.tar") + options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            line 3: setings: unknown key                   | setings: {}
+            line 5: settings.bowline.ingress.domian        | settings:\\n  bowline.ingress:\\n    domian: a
+            line 4: releases.0                             | releases:\\n  - missing.release
+            line 4: settings.bowline.alerts.token          | settings:\\n  bowline.alerts: {token: hunter2}
+            line 3: backup.host: the variable              | backup: {host: '${typo}'}
+            line 3                                         | version: 3
+            """)
+    void anErrorNamesItsLineAndNothingIsWritten(String expected, String body) throws IOException {
+        assertThat(pack(body.replace("\\n", "\n"), "")).isEqualTo(ExitCode.PRECONDITION);
+
+        assertThat(log.toString(UTF_8)).contains(expected).doesNotContain("hunter2");
+        assertThat(directory.toFile().list()).containsExactly("site.yaml");
+    }
+
+    @Test
+    void aVersionThatASiteHasAppliedIsRefused() throws IOException {
+        Path applied = new TestReceipt("aurora").withApplied(2).write(directory.resolve("a"));
+        Path behind = new TestReceipt("boreas").withApplied(1).write(directory.resolve("b"));
+
+        assertThat(pack(SETTINGS, " --have " + applied + " --have " + behind)).isEqualTo(ExitCode.PRECONDITION);
+        assertThat(log.toString(UTF_8)).contains("line 2", "aurora").doesNotContain("boreas");
+
+        assertThat(pack(SETTINGS, " --have " + behind)).as("%s", log).isZero();
+        assertThat(offline("show " + directory.resolve("site.tar"))).isZero();
+        assertThat(log.toString(UTF_8)).contains("ferry", "boreas");
+    }
+
+    @Test
+    void theFleetTableHasEachValidReceiptAndNamesTheOthers() throws IOException {
+        Path second = new TestReceipt("boreas").write(directory.resolve("b"));
+        Path first = new TestReceipt("aurora")
+                .withApplied(2)
+                .withKubernetes("1.34.3")
+                .write(directory.resolve("a"));
+        String text = Files.readString(first);
+        Path edited = Files.writeString(directory.resolve("edited"), text.replace("\"down\"", "\"healthy\""));
+        Path truncated = Files.writeString(directory.resolve("truncated"), text.substring(0, text.length() / 2));
+
+        assertThat(offline("show %s %s %s %s".formatted(second, edited, truncated, first)))
+                .isEqualTo(ExitCode.PRECONDITION);
+
+        List<String> lines = log.toString(UTF_8).lines().toList();
+        assertThat(lines.get(1)).contains("aurora", "ferry 2", "completed", "1.34.3", "3 h ago", "shop 1.0.0 (down)");
+        assertThat(lines.get(2)).startsWith("boreas");
+        assertThat(log.toString(UTF_8))
+                .contains(edited.toString(), truncated.toString())
+                .containsOnlyOnce("aurora");
+    }
+}
