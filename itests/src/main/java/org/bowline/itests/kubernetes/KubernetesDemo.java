@@ -6,10 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.bowline.itests.Agent;
-import org.bowline.itests.ExternalProgram;
 
 /** The steps of {@code bowline-demo --kubernetes}. */
 public final class KubernetesDemo {
@@ -26,48 +25,36 @@ public final class KubernetesDemo {
     }
 
     /**
-     * Creates a cluster that runs the example application, cuts the power of one host, and returns when that host is
+     * Applies the example site package and an update of it, cuts the power of one host, and returns when that host is
      * back.
      */
     public void play(String adminHash) throws IOException {
-        Path bundle = Inputs.bundle(Inputs.VERSION);
+        ExampleSite example = new ExampleSite(site);
         print.accept("Starting and linking " + HOSTS + " hosts");
-        Path key = Inputs.application("acme.pem");
-        site.beforeFirstStart(agent -> Files.copy(
-                key,
-                Files.createDirectories(agent.base().resolve("etc/publishers/applications"))
-                        .resolve("acme.pem")));
+        site.beforeFirstStart(ExampleSite::trustPublisher);
         site.startLinked(HOSTS, adminHash);
-        print.accept("Uploading " + bundle.getFileName());
-        String digest = site.upload(bundle);
-
-        print.accept(
-                "Creating a cluster of three control-plane nodes and a worker, with virtual IP " + site.virtualIp());
-        site.createCluster(site.planCluster(digest));
+        print.accept("Packing examples/sites/ferry/site.yaml");
+        run(example, ExampleSite.applyCommand(example.pack("ferry-1.site.tar"), example.prepareVariables()));
+        site.fetchKubeconfig();
         site.kubectl("get", "nodes").lines().forEach(print);
-        run("content:add", Inputs.application("guestbook-1.0.0.tar").toString());
-        run("app:install", "guestbook", "-y");
-        Path update = Inputs.application("guestbook-1.1.0.update.tar");
-        print.accept("Upgrading with an update of " + Files.size(update) / 1000 + " kB");
-        run("content:add", update.toString());
-        run("app:upgrade", "guestbook", "--to", "1.1.0", "-y");
-        run("app:status", "guestbook");
-        loseVirtualIpHolder();
+
+        example.edit("version: 1", "version: 2");
+        example.edit("guestbook-1.0.0.tar", example.link(Inputs.application("guestbook-1.1.0.tar")));
+        Path update = example.pack("ferry-2.update.site.tar", "--have=" + example.receipt());
+        print.accept(
+                "With the site's receipt, a package with a new guestbook has " + Files.size(update) / 1000 + " kB");
+        run(example, ExampleSite.applyCommand(update, Map.of()));
+        print.accept("$ bowline show " + ExampleSite.SHIP + ".receipt");
+        example.run("show", example.receipt().toString()).lines().forEach(print);
+        loseVirtualIpHolder(example);
     }
 
-    private void run(String... command) throws IOException {
+    private void run(ExampleSite example, String... command) throws IOException {
         print.accept("$ bowline " + String.join(" ", command));
-        Agent agent = site.running().get(0);
-        Stream<String> client = Stream.of(
-                agent.home().resolve("bin/bowline").toString(),
-                "--base",
-                agent.base().toString());
-        ExternalProgram.capture(Stream.concat(client, Stream.of(command)).toList())
-                .lines()
-                .forEach(print);
+        example.run(command).lines().forEach(print);
     }
 
-    private void loseVirtualIpHolder() throws IOException {
+    private void loseVirtualIpHolder(ExampleSite example) throws IOException {
         List<Agent> holders = site.virtualIpHolders();
         if (holders.size() != 1) {
             throw new IOException(holders.size() + " hosts have the virtual IP, expected 1");
@@ -83,9 +70,12 @@ public final class KubernetesDemo {
                             site.virtualIpHolders().get(0).name(),
                             load.failingAfter(off).toMillis() / 1000.0));
         }
-        run("app:list");
+        run(example, "app:list");
         print.accept("Powering on " + holder.name());
         site.powerOn(holder);
+        if (holder == site.agents().get(0)) {
+            example.mountDisk();
+        }
         site.awaitSettled();
     }
 

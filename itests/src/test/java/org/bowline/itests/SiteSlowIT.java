@@ -1,0 +1,193 @@
+package org.bowline.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.InputStream;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.bowline.itests.release.AgentCopy;
+import org.bowline.itests.release.ReleaseSite;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Applies site packages without Kubernetes to two hosts. The tests run in order. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SiteSlowIT {
+    private static final String NEXT_AGENT = "90.0.0";
+    private static final String SECRET = "a token that was typed";
+    private static final String FILE = """
+            name: ferry
+            version: %d
+            variables:
+              server: {type: address}
+              token: {type: secret}
+            settings:
+              bowline.ntp: {servers: '${server}'}
+              bowline.alerts: {webhook: 'https://127.0.0.1:1/', token: '${token}'}
+            """;
+
+    @TempDir
+    private static Path files;
+
+    @AutoClose
+    private static ReleaseSite site;
+
+    private static Agent leader;
+
+    @BeforeAll
+    static void twoLinkedHosts() throws Exception {
+        site = TestAgents.releaseSite("site-packages", files);
+        site.beforeFirstStart(agent -> agent.withJvmOption(TestAgents.FAST_CIPHERS));
+        leader = site.start(TestAgents.agent("alpha"));
+        site.start(TestAgents.agent("beta"));
+        site.awaitReady();
+        site.linkAll();
+    }
+
+    private static String run(int exitCode, String input, String line) throws Exception {
+        Shell.Outcome outcome = Shell.run(leader, input, line.split(" "));
+        assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(exitCode);
+        return outcome.output() + outcome.errors();
+    }
+
+    private static Path pack(int version, String more, String options) throws Exception {
+        Path source = Files.writeString(files.resolve("site.yaml"), FILE.formatted(version) + more);
+        Path output = files.resolve("ferry-" + version + ".tar");
+        run(0, "", "pack " + source + " -o " + output + options);
+        return output;
+    }
+
+    private static String apply(int exitCode, Object source) throws Exception {
+        return run(exitCode, "", "site:apply -y --accept unsigned " + source);
+    }
+
+    @Test
+    @Order(1)
+    void aDamagedFileIsRefusedAndAddsNoPackage() throws Exception {
+        Path release = site.releases().next("bowline-time", "0.1.1", 1);
+        byte[] bytes = Files.readAllBytes(pack(9, "releases: [" + release + "]", ""));
+
+        Path truncated = Files.write(files.resolve("truncated.tar"), Arrays.copyOf(bytes, bytes.length / 2));
+        bytes[bytes.length / 2]++;
+        Path tampered = Files.write(files.resolve("tampered.tar"), bytes);
+
+        for (Path file : List.of(truncated, tampered)) {
+            Shell.Outcome outcome = Shell.run(leader, "", "site:apply", "-y", file.toString());
+            assertThat(outcome.exitCode()).isNotZero();
+            assertThat(outcome.errors()).containsAnyOf("truncated", "does not match");
+        }
+        assertThat(leader.rest().get("/content").path("items")).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void variablesAreEnteredOnceAndASecretIsNotShown() throws Exception {
+        Path first = pack(1, "", "");
+        assertThat(run(5, "token: x", "site:apply -y -f - --set server=192.0.2.7 " + first))
+                .contains("unsigned");
+
+        String printed =
+                run(0, "token: " + SECRET, "site:apply -y --accept unsigned -f - --set server=192.0.2.7 ferry:1");
+
+        assertThat(site.agent("beta").rest().get("/config/bowline.ntp").toString())
+                .contains("192.0.2.7");
+        assertThat(apply(0, "ferry:1")).contains("already matches");
+        String exported = run(0, "", "site:export");
+        assertThat(exported).contains("version: 2", "192.0.2.7");
+        assertThat(List.of(printed, exported, run(0, "", "site:export --receipt"), run(0, "", "diag:audit -o json")))
+                .noneMatch(text -> text.contains(SECRET));
+    }
+
+    @Test
+    @Order(3)
+    void aDeployerCannotApplyAPackageThatChangesASetting() throws Exception {
+        JsonNode token = leader.rest().post("/tokens", Map.of("name", "ci", "role", "deployer"));
+        Rest deployer = new Rest(leader.url(), token.path("token").asText());
+        Map<String, ?> request = Map.of("source", "ferry:1", "variables", Map.of("server", "192.0.2.8"));
+
+        assertThat(deployer.send("POST", "/site/apply?accept=unsigned", Rest.json(request))
+                        .status())
+                .isEqualTo(403);
+        assertThat(leader.rest().get("/site/apply").at("/variables/server").asText())
+                .isEqualTo("192.0.2.7");
+    }
+
+    @Test
+    @Order(4)
+    void anUpdateForAnotherSiteIsRefused() throws Exception {
+        Agent other = site.start(TestAgents.agent("gamma")).awaitReady();
+        Site.await(
+                "the site module has started",
+                Site.TIMEOUT,
+                () -> other.rest()
+                                .send("GET", "/site/apply", BodyPublishers.noBody())
+                                .status()
+                        == 200);
+        Path receipt = files.resolve("gamma.receipt");
+        try (InputStream in = other.rest().open("/site/receipt")) {
+            Files.copy(in, receipt);
+        }
+        other.stop();
+
+        assertThat(apply(5, pack(8, "", " --have " + receipt))).contains("receipt of gamma");
+    }
+
+    @Test
+    @Order(5)
+    void theOperationAndItsCommandContinueAfterAnUpdateOfTheAgent() throws Exception {
+        AgentCopy next = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT_AGENT), NEXT_AGENT);
+        Path second = pack(2, "releases: [" + site.releases().agent(next, NEXT_AGENT, 2) + "]", "");
+
+        assertThat(apply(0, second + " --set server=192.0.2.9")).contains("The agent is restarting");
+
+        assertThat(site.versionMismatch("org.bowline.api", NEXT_AGENT)).isEmpty();
+        assertThat(leader.rest().get("/config/bowline.ntp").toString()).contains("192.0.2.9");
+        assertThat(apply(0, "ferry:2")).contains("already matches");
+        assertThat(apply(5, "ferry:1")).contains("ferry 2 has been applied");
+    }
+
+    @Test
+    @Order(6)
+    void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
+        JsonNode schema =
+                new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");
+
+        Map<String, Set<String>> actual = new TreeMap<>();
+        for (JsonNode setting : leader.rest().get("/config").path("items")) {
+            if (setting.path("scope").asText().equals("site")) {
+                actual.put(
+                        setting.path("pid").asText(),
+                        new TreeSet<>(setting.path("fields").findValuesAsText("id")));
+            }
+        }
+        Map<String, Set<String>> described = new TreeMap<>(Map.of("bowline.backup", fields(schema.path("backup"))));
+        schema.at("/settings/properties").forEachEntry((pid, setting) -> {
+            if (setting.has("properties")) {
+                described.put(pid, fields(setting));
+            }
+        });
+        assertThat(described).isEqualTo(actual);
+    }
+
+    private static Set<String> fields(JsonNode setting) {
+        return setting.path("properties")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,143 @@
+package org.bowline.itests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Map;
+import org.bowline.itests.Agent;
+import org.bowline.itests.ClusterCalls;
+import org.bowline.itests.Site;
+import org.bowline.itests.TestAgents;
+import org.bowline.itests.release.Releases;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** The host that applies the example site package is killed, or loses its power, during each step. */
+class SiteKillLongIT extends ApplicationScenario {
+    private static final String SECRET = "a password that was typed";
+    private static final Duration LIMIT = Duration.ofMinutes(15);
+
+    private ExampleSite example;
+    private String operation;
+
+    @BeforeAll
+    void startTheOperation() throws Exception {
+        Releases releases = new Releases(TestAgents.home(), TestAgents.fresh("site-kill"));
+        site = TestAgents.kubernetesSite(3, agent -> releases.trust(agent.base()), ExampleSite::trustPublisher);
+        example = new ExampleSite(site);
+        example.edit(
+                "version: 1",
+                "version: 1\nreleases: [" + example.link(releases.next("bowline-time", "0.1.1", 2)) + "]");
+        example.edit("variables:", "variables:\n  password: {type: secret}");
+        example.edit("title: Welcome", "database: {password: '${password}'}\n      title: Welcome");
+        shell(0, "content:add " + example.pack("ferry-1.site.tar"));
+        Map<String, String> variables = example.prepareVariables();
+        variables.put("password", SECRET);
+        site.awaitSynced();
+        Map<String, ?> request = Map.of("source", "ferry:1", "variables", variables);
+        eventually(() -> assertThat(dryRun("POST", "/site/apply", request)).isEmpty());
+        rest().post("/site/apply?accept=unsigned", request);
+        operation = rest().get("/site/apply").at("/last/operation").asText();
+    }
+
+    /** Waits until a step has begun or ended, and returns the host that runs the operation. */
+    private Agent awaitStep(String title) throws IOException {
+        Site.await("the step " + title + " has begun", LIMIT, () -> {
+            JsonNode now = rest().get("/operations/" + operation);
+            assertThat(now.path("status").asText()).as("%s", now).isNotEqualTo("failed");
+            return now.findValuesAsText("title").stream().anyMatch(step -> step.startsWith(title));
+        });
+        JsonNode steps = rest().get("/operations/" + operation).path("steps");
+        System.out.println("Interrupting " + steps.get(steps.size() - 1));
+        String owner = steps.get(steps.size() - 1).path("host").asText();
+        for (Agent agent : site.agents()) {
+            if (ClusterCalls.id(site.running().get(0), agent).equals(owner)) {
+                return agent;
+            }
+        }
+        throw new AssertionError("The operation has ended: " + steps);
+    }
+
+    private void killAndRestart(Agent agent) throws IOException {
+        site.killAgent(agent);
+        site.startAgent(agent);
+    }
+
+    private String filesWithTheSecret(Agent agent) throws IOException {
+        return site.on(
+                agent,
+                "cd %s; grep -rlsF '%s' log data/group data/site data/audit || true".formatted(agent.base(), SECRET));
+    }
+
+    @Test
+    @Order(1)
+    void theAgentIsKilledDuringTheRollout() throws Exception {
+        killAndRestart(awaitStep("Roll out"));
+
+        assertThat(filesWithTheSecret(edge(1)).lines()).isNotEmpty().allMatch(file -> file.startsWith("data/site/"));
+        assertThat(filesWithTheSecret(edge(2))).isEmpty();
+    }
+
+    @Test
+    @Order(2)
+    void allHostsLosePowerWhileTheClusterForms() throws Exception {
+        awaitStep("Create");
+        eventually(() ->
+                assertThat(rest().get("/cluster").at("/cluster/state").asText()).isEqualTo("forming"));
+
+        for (Agent agent : site.agents()) {
+            site.powerOff(agent);
+        }
+        site.powerOn(allAgents());
+        example.mountDisk();
+    }
+
+    @Test
+    @Order(3)
+    void theHostWithTheSecretKeepsTheOperationUntilItReturns() throws Exception {
+        Agent owner = awaitStep("Install guestbook");
+        site.killAgent(owner);
+
+        eventually(() ->
+                assertThat(rest().get("/operations/" + operation).toString()).contains("Waiting for edge-1"));
+        site.startAgent(owner);
+    }
+
+    @Test
+    @Order(4)
+    void anotherNodeContinuesOnceNoSecretIsNeeded() throws Exception {
+        Agent owner = awaitStep("Install logbook");
+        site.killAgent(owner);
+
+        eventually(() ->
+                assertThat(rest().get("/operations/" + operation).toString()).containsPattern("Running on edge-[23]"));
+        site.startAgent(owner);
+    }
+
+    @Test
+    @Order(5)
+    void theOperationCompletesThoughTheFirstBackupIsInterrupted() throws Exception {
+        awaitStep("Schedule backups");
+        killAndRestart(edge(1));
+
+        Site.await(
+                "the operation has ended",
+                LIMIT,
+                () -> rest().get("/operations/" + operation).hasNonNull("ended"));
+        awaitOperation(operation, "completed");
+        site.fetchKubeconfig();
+        awaitHealthy(3);
+        assertThat(site.helm("get", "values", "guestbook", "--namespace=guestbook"))
+                .contains(SECRET);
+        eventually(() -> assertThat(example.overHttps("guestbook")).contains("Welcome aboard aurora"));
+        eventually(() -> assertThat(example.overHttps("logbook")).contains("Log"));
+        assertThat(guestbook("an entry")).contains("an entry");
+        assertThat(shell(0, "site:apply ferry:1 --dry-run")).contains("already matches");
+        eventually(() -> assertThat(filesWithTheSecret(edge(1))).isEmpty());
+        assertThat(Files.readString(example.receipt())).doesNotContain(SECRET);
+    }
+}
