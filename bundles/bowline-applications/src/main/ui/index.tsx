@@ -2,6 +2,7 @@ import {
   Card,
   Dialog,
   go,
+  Icon,
   isKubernetes,
   Link,
   Loading,
