@@ -211,7 +211,7 @@ class SitePackageLongIT extends ApplicationScenario {
     @Order(7)
     void aChangedLineOfHtmlNeedsLessThanAMegabyte() throws Exception {
         shell(0, "app:rollback guestbook -y"); // so that the site lacks the new page again
-        shell(0, "content:remove -y guestbook-1.1.0.tar");
+        eventually(() -> shell(0, "content:remove -y guestbook-1.1.0.tar")); // once its pods have terminated
         example.edit("version: 2", "version: 3");
         Path third = example.pack("ferry-3.tar", "--have=" + example.receipt());
         System.out.println("The third package has " + Files.size(third) + " bytes");
