@@ -353,12 +353,15 @@ final class Browser implements AutoCloseable {
                         .orElse(response.getContentAsString())
                         .replace("type=\"module\"", "defer")
                         .replace("<head>", "<head><script>" + polyfills() + "</script>");
+            } else if (clock.isPresent()) { // the page reads the time from every response
+                text = response.getContentAsString(StandardCharsets.UTF_8);
             } else {
                 return response;
             }
             byte[] body = text.getBytes(StandardCharsets.UTF_8);
-            return new WebResponse(
-                    new WebResponseData(body, 200, "OK", headers(response)), request, response.getLoadTime());
+            WebResponseData data =
+                    new WebResponseData(body, response.getStatusCode(), response.getStatusMessage(), headers(response));
+            return new WebResponse(data, request, response.getLoadTime());
         }
 
         private List<NameValuePair> headers(WebResponse response) {
