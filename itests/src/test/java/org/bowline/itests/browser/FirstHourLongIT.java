@@ -1,9 +1,12 @@
 package org.bowline.itests.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
+import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.kubernetes.Inputs;
 import org.bowline.itests.kubernetes.KubernetesSite;
@@ -60,14 +64,18 @@ class FirstHourLongIT {
             ui.see(SLOW_STEP, "2 of 5 steps are done", "This is guestbook 1.0.0");
             ui.look("first-hour-uploaded");
             createCluster(ui);
-            URI link = install(ui);
+            URI link = install(ui, leader);
 
             assertThat(body.evaluate("body => [...body.alarms].join('\\n')")).isEqualTo("");
             assertThat((Integer) body.evaluate("body => body.actions") + 1)
                     .as("the actions, including a click on the application's link")
                     .isLessThanOrEqualTo(MAX_ACTIONS);
             int port = link.getPort() < 0 ? link.toURL().getDefaultPort() : link.getPort();
-            assertThat(RequestLoad.get(link.getHost(), port)).contains("Leave a message");
+            await("the link, after kube-proxy has routed it")
+                    .atMost(Duration.ofSeconds(10))
+                    .ignoreException(ConnectException.class)
+                    .untilAsserted(() ->
+                            assertThat(RequestLoad.get(link.getHost(), port)).contains("Leave a message"));
             lookAtEveryPage(ui);
         }
     }
@@ -83,11 +91,19 @@ class FirstHourLongIT {
     }
 
     /** Returns the link that works without the site's DNS. */
-    private static URI install(LocalUi ui) {
+    private static URI install(LocalUi ui, Agent leader) throws IOException {
         ui.named(AriaRole.LINK, "Install guestbook 1.0.0").click();
         ui.press("Install");
         ui.press("Confirm");
         ui.see(SLOW_STEP, "3 of 3 ready");
+        Site.await(
+                "the installation, which also waits for Traefik, has ended",
+                SLOW_STEP,
+                () -> leader.rest()
+                        .get("/applications/guestbook")
+                        .path("health")
+                        .asText()
+                        .equals("healthy"));
         Locator link = ui.find("main a[href^='http://10.']").first();
         return URI.create(link.getAttribute("href"));
     }
