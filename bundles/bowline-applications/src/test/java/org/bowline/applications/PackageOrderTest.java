@@ -16,6 +16,7 @@ class PackageOrderTest {
 
     /** Lowest first. The empty name is the module's root package. */
     private static final List<String> ORDER = List.of(
+            "api",
             "model",
             "values",
             "chart",
