@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.bowline.api.MemoryBudget;
 import org.bowline.api.cluster.ClusterParameter;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
@@ -126,7 +128,11 @@ final class SiteFileBuilder {
         entry.put(
                 export.isPackage() ? "package" : "chart",
                 SiteTemplate.escape(export.file().replaceFirst(".*/", "")));
-        JsonNode values = Pointers.mapTexts(Json.MAPPER.readTree(export.values()), (pointer, text) -> {
+        JsonNode exported;
+        try (MemoryBudget budget = MemoryBudget.open("The values of " + application.name())) {
+            exported = Json.tree(export.values().getBytes(StandardCharsets.UTF_8), budget);
+        }
+        JsonNode values = Pointers.mapTexts(exported, (pointer, text) -> {
             String place = application.name() + ": " + Pointers.toPath(pointer);
             boolean secret = text.equals(Settings.MASK);
             return file.textNode(secret ? variable(place, place, Variable.Type.SECRET) : SiteTemplate.escape(text));
