@@ -130,6 +130,9 @@ public final class MasterKeys {
 
     synchronized void remove(Collection<MasterKey> removed) throws IOException {
         for (MasterKey key : removed) {
+            if (key.id().equals(currentId)) { // it may have been replaced by the time that this host gets it back
+                forgetCurrent();
+            }
             new StateFile(fileOf(key)).delete();
             keys().remove(key.id());
         }

@@ -177,6 +177,19 @@ class KeyHandoverTest {
     }
 
     @Test
+    void aKeyThatWasGivenUpIsNotCurrentAgainWhenItReturns() throws IOException {
+        handovers.values().forEach(KeyHandover::close);
+        deleteCluster();
+        MasterKeys keys = a.store.keys();
+        keys.setCurrent(TestTree.MASTER);
+
+        keys.remove(List.of(TestTree.MASTER));
+        keys.add(List.of(TestTree.MASTER));
+
+        assertThat(keys.current(driver(a))).isNotEqualTo(TestTree.MASTER);
+    }
+
+    @Test
     void aVoterThatIsBeingRemovedGetsNoNewKey() throws IOException {
         site.setLeaving(Set.of(c.id));
         awaitKeys(c);
