@@ -53,8 +53,12 @@ public class ModuleReplacementSlowIT {
     private static final Set<String> EXCLUDED = Set.of("bowline-installer", "bowline-spi", "bowline-transport-ssh");
 
     /** Another module imports the API of each of these, so they can be replaced but not uninstalled. */
-    private static final Set<String> IMPORTED =
-            Set.of("bowline-registry", "bowline-kubernetes-client", "bowline-driver-kubernetes", "bowline-volumes");
+    private static final Set<String> IMPORTED = Set.of(
+            "bowline-registry",
+            "bowline-kubernetes-client",
+            "bowline-driver-kubernetes",
+            "bowline-volumes",
+            "bowline-applications");
 
     private static final int SATISFIED = ComponentConfigurationDTO.SATISFIED | ComponentConfigurationDTO.ACTIVE;
 
