@@ -131,8 +131,9 @@ public final class TestAgents {
         return new AgentFiles(name, ip, Ports.free(ip), Ports.free(ip), adminHash, AgentFiles.secret(), "");
     }
 
-    /** Copies the installation directory into a folder, and returns the copy, which does not start the given module. */
-    public static Path homeWithout(String feature, Path folder) throws IOException {
+    /** Copies the installation directory into a folder, and returns the copy, which does not start the given modules. */
+    public static Path homeWithout(Path folder, String... modules) throws IOException {
+        String feature = "(" + String.join("|", modules) + ")";
         Path home = folder.resolve(home().getFileName());
         ExternalProgram.run("cp", "-a", home().toString(), home.toString());
         Path features = home.resolve("etc/org.apache.karaf.features.cfg");

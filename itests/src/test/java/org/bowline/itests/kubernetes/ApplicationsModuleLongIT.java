@@ -27,7 +27,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
     void startWithoutTheModule() throws IOException {
         Path files = TestAgents.fresh("applications");
         releases = new Releases(TestAgents.home(), files);
-        site = new KubernetesSite(TestAgents.homeWithout(FEATURE, files));
+        site = new KubernetesSite(TestAgents.homeWithout(files, FEATURE, "bowline-site"));
         site.beforeFirstStart(agent -> releases.trust(agent.base()));
         site.startLinked(3, "");
     }

@@ -35,7 +35,7 @@ class SitePackageLongIT extends ApplicationScenario {
     void startWithoutTheModule() throws IOException {
         Path files = TestAgents.fresh("site-package");
         releases = new Releases(TestAgents.home(), files);
-        site = new KubernetesSite(TestAgents.homeWithout(FEATURE, files));
+        site = new KubernetesSite(TestAgents.homeWithout(files, FEATURE));
         site.beforeFirstStart(agent -> releases.trust(agent.base()));
         site.beforeFirstStart(ExampleSite::trustPublisher);
         site.startLinked(3, "");
