@@ -223,7 +223,8 @@ class MonitoringSlowIT {
     @Test
     @Order(4)
     void aTestAlertReachesTheWebhookAndRunsTheCommandOnlyWithSystemApply() throws Exception {
-        assertThat(Shell.run(leader, "", "diag:test-alert").errors()).contains("No alert receiver is configured");
+        assertThat(Shell.run(leader, "", "diag:health", "--test-alert").errors())
+                .contains("No alert receiver is configured");
         Path program = Files.writeString(files.resolve("page"), "#!/bin/sh\ncat >" + files.resolve("paged"));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
         String url = "https://127.0.0.1:" + webhook.getAddress().getPort() + "/hook";
@@ -248,7 +249,7 @@ class MonitoringSlowIT {
                 .contains("matching localhost");
         setAlerts(Map.of("webhook", List.of(url)));
 
-        Shell.Outcome test = Shell.run(leader, "", "diag:test-alert", "--no-format");
+        Shell.Outcome test = Shell.run(leader, "", "diag:health", "--test-alert", "--no-format");
 
         assertThat(test.exitCode()).isEqualTo(9);
         assertThat(test.output()).contains("webhook\tyes", "command\tno\tsystem.apply is off");

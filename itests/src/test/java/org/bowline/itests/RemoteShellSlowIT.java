@@ -155,6 +155,7 @@ class RemoteShellSlowIT {
         laptop.on(0, "viewer", "content:registry");
         laptop.on(3, "viewer", "content:registry", "podman", "--write");
         laptop.on(3, "viewer", "link:token");
+        laptop.on(3, "viewer", "diag:health", "--test-alert");
         laptop.on(3, "viewer", "backup", "create", "--this-host");
         laptop.on(3, "viewer", "backup:etcd", "--create");
         laptop.on(3, "viewer", "ingress:certificate", "--remove", "1");
@@ -248,7 +249,8 @@ class RemoteShellSlowIT {
                 .containsPattern("The API token script from [0-9.]+ ran content:add");
         assertThat(items("alpha", "diag:audit --verify --all")).hasSize(2);
         laptop.json(0, "alpha", "setting:set bowline.alerts webhook=http://127.0.19.1:1/ -y --wait 300");
-        assertThat(laptop.json(9, "alpha", "diag:test-alert").path("items")).hasSize(1);
+        assertThat(laptop.json(9, "alpha", "diag:health --test-alert").path("items"))
+                .hasSize(1);
     }
 
     @Test

@@ -131,7 +131,9 @@ public final class TestAgents {
         return new AgentFiles(name, ip, Ports.free(ip), Ports.free(ip), adminHash, AgentFiles.secret(), "");
     }
 
-    /** Copies the installation directory into a folder, and returns the copy, which does not start the given modules. */
+    /**
+     * Copies the installation directory into a folder, and returns the copy, which does not start the given modules.
+     */
     public static Path homeWithout(Path folder, String... modules) throws IOException {
         String feature = "(" + String.join("|", modules) + ")";
         Path home = folder.resolve(home().getFileName());

@@ -7,7 +7,6 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 import org.bowline.site.Receipts;
 import org.bowline.site.SiteExport;
 import org.bowline.site.file.Receipt;
-import org.bowline.site.targets.Target;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
@@ -41,7 +40,7 @@ public final class ExportCommand extends BowlineCommand {
             write(out, output, bytes -> receipts.write(receipt, bytes, out.actor()));
             return OK;
         }
-        Target.require(role(), Role.DEPLOYER, "Exporting the site file");
+        require(Role.DEPLOYER);
         String file = service(SiteExport.class).export(out.actor());
         if (output == null && out.terminal()) {
             file.lines().forEach(line -> out.line("%s", line));

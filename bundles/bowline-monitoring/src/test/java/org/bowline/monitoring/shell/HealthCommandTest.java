@@ -20,7 +20,7 @@ import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TestAlertCommandTest {
+class HealthCommandTest {
     @TempDir
     private Path data;
 
@@ -34,7 +34,7 @@ class TestAlertCommandTest {
                 new MemoryPresence(new MemoryPresence.Board(), identity.id(), "boot"),
                 TestServices.proxy(Settings.class, (self, method, arguments) -> setting),
                 new MemoryAudit(identity.id()));
-        return new CommandRunner(List.of(TestAlertCommand.class), alerts).run("diag:test-alert");
+        return new CommandRunner(List.of(HealthCommand.class), alerts).run("diag:health", "--test-alert");
     }
 
     @Test
