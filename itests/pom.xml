@@ -457,7 +457,7 @@
       <properties>
         <tests.unit.skip>true</tests.unit.skip>
         <tests.kubernetes>none</tests.kubernetes>
-        <!-- A long test keeps two cores busy. .ci/run runs two of the others at once. -->
+        <!-- One cluster keeps two cores busy. -->
         <tests.at.once>1</tests.at.once>
         <!-- A bundle has hundreds of megabytes, so TLS and hashing need the second compiler. -->
         <agent.jvm.options>-XX:TieredStopAtLevel=4 ${agent.startup} ${agent.timers}</agent.jvm.options>
