@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,10 +81,9 @@ class UnlinkSlowIT {
         Site.awaitHosts(leader, 1, row -> true, "alone", TIMEOUT);
         follower.start().awaitReady();
         Site.awaitHosts(follower, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
-        Site.await(
-                "nothing is left of the group",
-                TIMEOUT,
-                () -> filesNaming(leaderId).isEmpty());
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(filesNaming(leaderId)).isEmpty());
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,7 +139,25 @@ public final class Recorder {
             samples.putAll(sampleVolumes());
         }
         store.record(samples);
+        if (view.hasState()) {
+            deleteFormerMembers(view, samples.keySet());
+        }
         return store.untilNextRound();
+    }
+
+    /** An unlinked host must keep nothing of its former group, which includes the applications and volumes. */
+    private void deleteFormerMembers(GroupView view, Set<Subject> existing) {
+        List<Subject> obsolete = new ArrayList<>(store.subjects(SubjectKind.HOST));
+        obsolete.removeAll(existing);
+        if (obsolete.isEmpty()) {
+            return;
+        }
+        if (view.members().size() == 1) {
+            obsolete.addAll(store.subjects(SubjectKind.APPLICATION));
+            obsolete.addAll(store.subjects(SubjectKind.VOLUME));
+            obsolete.removeAll(existing);
+        }
+        store.delete(obsolete);
     }
 
     private Map<Metric, Double> sampleHost() {

@@ -6,9 +6,18 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
+import org.bowline.api.group.Change;
+import org.bowline.api.group.Commit;
+import org.bowline.api.group.Member;
+import org.bowline.graphs.store.GraphStore;
 import org.bowline.graphs.store.Range;
+import org.bowline.graphs.store.Subject;
 import org.bowline.graphs.store.SubjectKind;
 import org.bowline.spi.metrics.UsageHistory.Report;
 import org.bowline.spi.metrics.UsageHistory.Row;
@@ -197,5 +206,48 @@ class SiteGraphsTest extends GraphsScenario {
         assertRefused(Refusal.REQUEST_INVALID, () -> leader.graphs.summarise("year"));
         assertRefused(Refusal.HOST_UNKNOWN, () -> leader.graphs.ofHost(FakeClusters.BETA, Range.HOUR));
         assertRefused(Refusal.NOT_FOUND, () -> follower.graphs.ofCluster(SubjectKind.VOLUME, "no/such", Range.HOUR));
+    }
+
+    @Test
+    void anUnlinkedHostKeepsOnlyItsOwnGraphs() throws IOException {
+        follower.recorder.stop();
+        try (GraphStore formerVoter = new GraphStore(follower.file(), () -> now)) {
+            formerVoter.record(Map.of(
+                    new Subject(SubjectKind.APPLICATION, "shop@retail"), Map.of(),
+                    new Subject(SubjectKind.VOLUME, "retail/data"), Map.of()));
+        }
+        follower.start();
+        nextMinute();
+        follower.recorder.stop();
+        follower.start();
+        assertThat(savedSubjects(follower)).hasSize(4);
+
+        follower.group.leave();
+        nextMinute();
+
+        assertThat(savedSubjects(follower)).containsExactly(follower.member.id().value());
+    }
+
+    @Test
+    void aLeaderKeepsTheGraphsOfItsApplicationsWhenItsLastFollowerLeaves() throws IOException {
+        shopIs("healthy");
+
+        Member member = leader.group.view().member(follower.member.id()).orElseThrow();
+        leader.group.commit(Commit.of(Actor.SYSTEM, new Change.Expel(member.id(), member.link())));
+        shopIs("down");
+
+        assertThat(savedSubjects(leader)).containsExactly(leader.member.id().value(), "shop@retail");
+        assertThat(values(leader.graphs.ofCluster(SubjectKind.APPLICATION, "shop", Range.HOUR), "healthy"))
+                .endsWith(100.0, 0.0);
+    }
+
+    private static List<String> savedSubjects(Machine host) throws IOException {
+        try (ZipFile zip = new ZipFile(host.file().toFile())) {
+            return zip.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.contains("/"))
+                    .map(name -> name.split("/", 2)[1])
+                    .toList();
+        }
     }
 }

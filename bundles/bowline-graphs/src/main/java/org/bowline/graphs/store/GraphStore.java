@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * The history of all subjects on this host. It is kept in memory and saved to one file, so a full or failing disk costs
  * only the history since the last save, and only after a restart.
  *
- * <p>Thread-safe. The constructor, {@link #record} and {@link #close} block on disk I/O. Reading never does.
+ * <p>Thread-safe. The constructor, {@link #record}, {@link #delete} and {@link #close} block on disk I/O. Reading never
+ * does.
  */
 public final class GraphStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GraphStore.class);
@@ -101,6 +103,18 @@ public final class GraphStore implements AutoCloseable {
                         .filter(subject -> subject.kind() == kind)
                         .count()
                 >= kind.limit();
+    }
+
+    /** Deletes the history of the subjects, also from the file. */
+    public void delete(Collection<Subject> subjects) {
+        synchronized (writeLock) {
+            if (!closed) {
+                synchronized (this) {
+                    subjects.forEach(databases::remove);
+                }
+                save();
+            }
+        }
     }
 
     /** Returns the subjects that have a history, sorted by id. */
