@@ -64,14 +64,7 @@ public record ApplicationManifest(String name, String version, Digest chart, Lis
      * @throws IOException if the envelope has another payload type, or the payload is invalid
      */
     public static ApplicationManifest of(Envelope envelope) throws IOException {
-        if (!envelope.payloadType().equals(TYPE)) {
-            throw new IOException("The envelope contains " + envelope.payloadType() + ", not an application");
-        }
-        ApplicationManifest manifest = StrictJson.MAPPER.readValue(envelope.payload(), ApplicationManifest.class);
-        if (manifest == null) {
-            throw new IOException("The envelope's payload is null");
-        }
-        return manifest;
+        return envelope.decode(TYPE, ApplicationManifest.class);
     }
 
     /** Returns an unsigned envelope with this document as the payload. */

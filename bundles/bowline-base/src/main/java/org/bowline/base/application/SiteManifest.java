@@ -79,14 +79,7 @@ public record SiteManifest(String name, long version, String definition, List<Pa
      * @throws IOException if the envelope has another payload type, or the payload is invalid
      */
     public static SiteManifest of(Envelope envelope) throws IOException {
-        if (!envelope.payloadType().equals(Envelope.SITE_TYPE)) {
-            throw new IOException("The envelope contains " + envelope.payloadType() + ", not a site");
-        }
-        SiteManifest manifest = StrictJson.MAPPER.readValue(envelope.payload(), SiteManifest.class);
-        if (manifest == null) {
-            throw new IOException("The envelope's payload is null");
-        }
-        return manifest;
+        return envelope.decode(Envelope.SITE_TYPE, SiteManifest.class);
     }
 
     /** Returns an unsigned envelope with this document as the payload. */

@@ -1,7 +1,9 @@
 package org.bowline.base.release;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.bowline.base.json.StrictJson;
 
 /**
  * A DSSE version 1 envelope that describes a release, an application, a site, a Kubernetes bundle or a provider. A
@@ -77,6 +79,22 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
             throw new ReleaseFormatException("is not a release: its payloadType is " + payloadType);
         }
         return ReleaseManifest.parse(payload);
+    }
+
+    /**
+     * Parses a JSON payload. Do not trust it until a publisher's signature has been verified.
+     *
+     * @throws IOException if the envelope has another payload type, or the payload is invalid
+     */
+    public <T> T decode(String expectedType, Class<T> type) throws IOException {
+        if (!payloadType.equals(expectedType)) {
+            throw new IOException("The envelope contains " + payloadType + ", expected " + expectedType);
+        }
+        T document = StrictJson.MAPPER.readValue(payload, type);
+        if (document == null) {
+            throw new IOException("The envelope's payload is null");
+        }
+        return document;
     }
 
     /** Returns the ids of the keys that the envelope claims to be signed with. */
