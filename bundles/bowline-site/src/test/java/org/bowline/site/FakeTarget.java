@@ -59,7 +59,7 @@ public final class FakeTarget implements Target {
 
     @Override
     public void require(Role actual) throws RefusedException {
-        Target.require(actual, role, "Changing " + name);
+        actual.require(role, "Changing " + name);
     }
 
     @Override

@@ -95,7 +95,7 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
 
     @Override
     public void require(Role role) throws RefusedException {
-        Target.require(role, Role.DEPLOYER, "Changing " + name());
+        role.require(Role.DEPLOYER, "Changing " + name());
     }
 
     @Override

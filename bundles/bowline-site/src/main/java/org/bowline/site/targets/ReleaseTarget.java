@@ -79,7 +79,7 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
 
     @Override
     public void require(Role role) throws RefusedException {
-        Target.require(role, Role.DEPLOYER, "Rolling out " + name());
+        role.require(Role.DEPLOYER, "Rolling out " + name());
     }
 
     @Override

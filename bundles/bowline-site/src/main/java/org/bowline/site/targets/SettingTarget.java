@@ -86,7 +86,7 @@ record SettingTarget(Settings settings, Pairing pairing, SharedSetting desired) 
 
     @Override
     public void require(Role role) throws RefusedException {
-        Target.require(role, Role.ADMIN, "Changing the setting " + name());
+        role.require(Role.ADMIN, "Changing the setting " + name());
     }
 
     @Override

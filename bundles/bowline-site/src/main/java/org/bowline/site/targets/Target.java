@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
@@ -71,14 +70,5 @@ public interface Target {
     /** Returns the secret variables that were not given, and for which the target has no value to keep. */
     default Set<String> missingSecrets() throws IOException {
         return Set.of();
-    }
-
-    /** Refuses a change unless the user has a role. */
-    static void require(Role role, Role needed, String action) throws RefusedException {
-        if (!role.covers(needed)) {
-            throw new RefusedException(
-                    Refusal.FORBIDDEN,
-                    "%s requires the %s role, but your role is %s".formatted(action, needed.label(), role.label()));
-        }
     }
 }

@@ -3,7 +3,6 @@ package org.bowline.spi.rest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterParameter;
@@ -28,23 +27,15 @@ public final class ClusterRoles {
     /** @throws RefusedException {@code FORBIDDEN} if the role is not allowed to make this change */
     public static void require(Role role, ClusterChange change, ClusterView view) throws RefusedException {
         if (change instanceof ClusterChange.Departure departure && departure.stolen()) {
-            require(role, Role.ADMIN, "Removing a stolen host");
+            role.require(Role.ADMIN, "Removing a stolen host");
         } else if (change instanceof ClusterChange.RotateKeys) {
-            require(role, Role.ADMIN, "Rotating the keys");
+            role.require(Role.ADMIN, "Rotating the keys");
         } else if (changesLeaders(change, view)) {
-            require(role, Role.ADMIN, "Changing which hosts lead the group");
+            role.require(Role.ADMIN, "Changing which hosts lead the group");
         } else if (changesAdvancedParameters(change, view)) {
-            require(role, Role.ADMIN, "Changing an advanced parameter");
+            role.require(Role.ADMIN, "Changing an advanced parameter");
         } else if (changesPrograms(change, view)) {
-            require(role, Role.DEPLOYER, "Changing a cluster that runs programs");
-        }
-    }
-
-    private static void require(Role role, Role needed, String action) throws RefusedException {
-        if (!role.covers(needed)) {
-            throw new RefusedException(
-                    Refusal.FORBIDDEN,
-                    "%s requires the %s role, but your role is %s".formatted(action, needed.label(), role.label()));
+            role.require(Role.DEPLOYER, "Changing a cluster that runs programs");
         }
     }
 

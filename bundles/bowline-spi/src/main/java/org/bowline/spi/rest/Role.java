@@ -2,6 +2,8 @@ package org.bowline.spi.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 
 /**
  * Determines what a client may do. From {@link #VIEWER} upwards, each role includes all lower roles, except that a
@@ -38,6 +40,20 @@ public enum Role {
                     case PULL -> covers(OPERATOR); // images count as content
                     default -> compareTo(needed) >= 0;
                 };
+    }
+
+    /**
+     * Refuses an action unless this role {@linkplain #covers covers} the needed one.
+     *
+     * @param action the subject of the message, such as {@code Rotating the keys}
+     * @throws RefusedException {@code FORBIDDEN}
+     */
+    public void require(Role needed, String action) throws RefusedException {
+        if (!covers(needed)) {
+            throw new RefusedException(
+                    Refusal.FORBIDDEN,
+                    "%s requires the %s role, but your role is %s".formatted(action, needed.label(), label()));
+        }
     }
 
     /** Returns whether this role can be assigned to a user. */
