@@ -7,7 +7,7 @@ import org.bowline.base.application.SiteManifest;
 import org.bowline.site.plan.PlannedStep;
 import org.bowline.site.plan.SitePackage;
 import org.bowline.site.plan.SitePlanner;
-import org.bowline.site.targets.NodeChoice;
+import org.bowline.site.targets.JoiningNode;
 
 /**
  * The confirmed plan of a site package, and the current step. Each planned step has the phases {@code START} and
@@ -23,7 +23,7 @@ public record ApplyJob(
         Digest source,
         List<Digest> parts,
         Map<String, String> variables,
-        List<NodeChoice> joining,
+        List<JoiningNode> joining,
         List<PlannedStep> steps,
         int index,
         Phase phase) {

@@ -16,7 +16,7 @@ import org.bowline.api.settings.Settings;
 import org.bowline.site.file.SiteDefinition;
 import org.bowline.site.file.SiteRefusals;
 import org.bowline.site.file.Variable;
-import org.bowline.site.targets.NodeChoice;
+import org.bowline.site.targets.JoiningNode;
 import org.bowline.site.targets.NodeSelection;
 import org.bowline.site.targets.Target;
 import org.bowline.site.targets.Targets;
@@ -38,7 +38,7 @@ public final class SitePlanner {
      * @param before must be unchanged when the operation starts
      */
     public record Draft(
-            Plan plan, SiteHistory.State before, Answers answers, List<NodeChoice> joining, List<PlannedStep> steps) {}
+            Plan plan, SiteHistory.State before, Answers answers, List<JoiningNode> joining, List<PlannedStep> steps) {}
 
     /**
      * A variable for a form.

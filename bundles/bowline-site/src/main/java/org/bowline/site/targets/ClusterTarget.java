@@ -29,7 +29,7 @@ import org.bowline.spi.rest.Role;
  * @param joining the hosts that become nodes unless they are already
  */
 record ClusterTarget(
-        Clusters clusters, Aspect aspect, Kubernetes desired, SiteManifest.Part bundle, List<NodeChoice> joining)
+        Clusters clusters, Aspect aspect, Kubernetes desired, SiteManifest.Part bundle, List<JoiningNode> joining)
         implements Target {
     static final String DRIVER = "kubernetes";
 

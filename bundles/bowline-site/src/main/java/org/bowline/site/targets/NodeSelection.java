@@ -22,7 +22,7 @@ import org.bowline.spi.monitoring.AreaSummary;
  * @param problems why the site cannot have the nodes that the site file asks for
  * @param remarks sentences about nodes that keep another role than the file names
  */
-public record NodeSelection(List<NodeChoice> joining, List<Reason> problems, List<String> remarks) {
+public record NodeSelection(List<JoiningNode> joining, List<Reason> problems, List<String> remarks) {
     static final NodeSelection NONE = new NodeSelection(List.of(), List.of(), List.of());
 
     /** A pure function. Unless hosts are named, it takes this host first, and then the reachable ones by name. */
@@ -85,7 +85,7 @@ public record NodeSelection(List<NodeChoice> joining, List<Reason> problems, Lis
 
     private void add(HostRow host, NodeRole role, Map<HostId, NodeRole> roles) {
         roles.put(host.id(), role);
-        joining.add(new NodeChoice(host.id(), role));
+        joining.add(new JoiningNode(host.id(), role));
     }
 
     private static String noun(NodeRole role) {

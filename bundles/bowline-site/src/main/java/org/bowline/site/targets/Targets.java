@@ -85,7 +85,7 @@ public final class Targets {
      *
      * @throws RefusedException {@code site-package-invalid} if the definition refers to a file that the package lacks
      */
-    public List<Target> of(SiteManifest manifest, SiteDefinition definition, List<NodeChoice> joining)
+    public List<Target> of(SiteManifest manifest, SiteDefinition definition, List<JoiningNode> joining)
             throws RefusedException {
         List<Target> targets = new ArrayList<>();
         for (String release : definition.releases()) {

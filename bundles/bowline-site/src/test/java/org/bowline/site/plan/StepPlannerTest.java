@@ -117,7 +117,7 @@ class StepPlannerTest {
         PlannedStep step = steps().get(0);
         step.approval(first, Actor.SYSTEM).check(first.plan(Actor.SYSTEM));
 
-        first.risk = "It becomes cluster-admin";
+        first.risk = "The application gets the cluster-admin role";
 
         Approval approval = step.approval(first, Actor.SYSTEM);
         assertThatIOException().isThrownBy(() -> approval.check(first.plan(Actor.SYSTEM)));

@@ -4,4 +4,4 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 
 /** A host that is to become a node. */
-public record NodeChoice(HostId host, NodeRole role) {}
+public record JoiningNode(HostId host, NodeRole role) {}
