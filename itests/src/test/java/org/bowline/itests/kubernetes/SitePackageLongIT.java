@@ -85,7 +85,7 @@ class SitePackageLongIT extends ApplicationScenario {
         assertThat(apply(INVALID, first, "")).contains("virtualIp needs a value");
         assertThat(rest().get("/cluster").hasNonNull("cluster")).isFalse();
 
-        System.out.println(apply(0, first, withVariables()));
+        apply(0, first, withVariables());
 
         site.fetchKubeconfig();
         // The older bundle has no Traefik, so HTTPS is checked after the upgrade.
@@ -100,7 +100,6 @@ class SitePackageLongIT extends ApplicationScenario {
         List<String> before = revisions();
         Path exported = example.file().resolveSibling("exported.yaml");
         shell(0, "site:export -o " + exported);
-        System.out.println(Files.readString(exported));
         assertThat(Files.readString(exported)).contains("version: 2", "logbook").doesNotContain("password");
         for (JsonNode item : rest().get("/content").path("items")) {
             if (item.path("kind").asText().equals("agent")) {
@@ -238,7 +237,6 @@ class SitePackageLongIT extends ApplicationScenario {
         assertThat(example.overHttps("logbook")).doesNotContain("Never");
         assertThat(guestbook("")).contains("the first entry");
         String receipt = example.run("show", example.receipt().toString());
-        System.out.println(receipt);
         assertThat(receipt)
                 .contains("ferry 4: failed", "Completed   ferry 3", "guestbook 1.1.0", Inputs.VERSION, "min ago");
     }
