@@ -4,7 +4,7 @@ package org.bowline.api;
  * Identifies who requested a change. The replicated log and the audit log record the actor of every change.
  *
  * @param name the signed-in user, or {@code system} for the agent's own actions
- * @param via the source of the request: {@code rest}, {@code shell} or {@code system}
+ * @param via the source of the request: {@code rest}, {@code shell}, {@code site-package} or {@code system}
  */
 public record Actor(String name, String via) {
     /** The agent itself, for automatic actions such as renewals, timeouts and reconciliation. */

@@ -126,9 +126,9 @@ public final class ExampleSite {
                 "https://" + host + "/");
     }
 
-    /** Returns the command that uploads and applies a package. */
+    /** Returns the command that uploads and applies a package. The tests' Kubernetes bundle is not signed. */
     public static String[] applyCommand(Path file, Map<String, String> variables) {
-        List<String> command = new ArrayList<>(List.of("site:apply", file.toString(), "-y"));
+        List<String> command = new ArrayList<>(List.of("site:apply", file.toString(), "-y", "--accept=unsigned"));
         variables.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
         return command.toArray(String[]::new);
     }

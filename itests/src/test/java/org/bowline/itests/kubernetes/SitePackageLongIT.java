@@ -85,7 +85,8 @@ class SitePackageLongIT extends ApplicationScenario {
         assertThat(apply(INVALID, first, "")).contains("virtualIp needs a value");
         assertThat(rest().get("/cluster").hasNonNull("cluster")).isFalse();
 
-        apply(0, first, withVariables());
+        assertThat(apply(REFUSED, first, withVariables())).contains("unsigned", "Kubernetes " + Inputs.VERSION);
+        apply(0, first, withVariables() + " --accept unsigned");
 
         site.fetchKubeconfig();
         // The older bundle has no Traefik, so HTTPS is checked after the upgrade.
