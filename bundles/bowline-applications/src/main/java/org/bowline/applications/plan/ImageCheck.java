@@ -69,8 +69,11 @@ public final class ImageCheck {
         return digests;
     }
 
-    /** Returns the references whose images the package's signature does not cover. */
+    /** Returns the images that the package's signature does not cover, each as {@code NAME@DIGEST}. */
     List<String> unsigned(ChartPackage source, List<String> references) throws IOException {
+        if (source.manifest().isEmpty()) {
+            return List.of(); // the consent to a bare chart includes all its images
+        }
         List<Digest> packed = source.manifest().stream()
                 .flatMap(manifest -> manifest.images().stream())
                 .map(ApplicationManifest.PackedImage::digest)
@@ -78,11 +81,9 @@ public final class ImageCheck {
         List<String> unsigned = new ArrayList<>();
         for (String reference : references) {
             // Whatever a tag refers to today, a later upload can override it.
-            if (images.find(reference)
+            images.find(reference)
                     .filter(image -> !reference.contains("@") || !packed.contains(image.digest()))
-                    .isPresent()) {
-                unsigned.add(reference.split("@")[0]);
-            }
+                    .ifPresent(image -> unsigned.add(reference.split("@")[0] + "@" + image.digest()));
         }
         return unsigned;
     }

@@ -64,13 +64,13 @@ class ImageCheckTest {
 
         assertThat(check.resolve(signed, List.of(IMAGE, IMAGE + "@" + digest(2))))
                 .isEqualTo(Map.of(IMAGE, digest(1)));
-        assertThat(check.unsigned(signed, List.of(IMAGE + "@" + digest(2)))).containsExactly(IMAGE);
+        assertThat(check.unsigned(signed, List.of(IMAGE + "@" + digest(2)))).containsExactly(IMAGE + "@" + digest(2));
     }
 
     @Test
     void theSignatureCoversAnImageOnlyIfItIsPinned() throws IOException {
         assertThat(check.unsigned(signed, List.of(IMAGE + "@" + digest(1)))).isEmpty();
-        assertThat(check.unsigned(signed, List.of(IMAGE))).containsExactly(IMAGE);
+        assertThat(check.unsigned(signed, List.of(IMAGE))).containsExactly(IMAGE + "@" + digest(1));
     }
 
     private Plan plan(Revision from, Node node) throws IOException {

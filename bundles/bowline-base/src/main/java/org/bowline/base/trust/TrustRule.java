@@ -58,7 +58,7 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
      *
      * @param title its name and version
      * @param uploader empty if the code is not in the content
-     * @param uncovered what else it runs that its signature does not cover, such as images
+     * @param uncovered the images that it runs from outside its file, each as {@code NAME@DIGEST}
      * @param replaces the {@linkplain Verification#keys keys} of each version that it replaces
      * @param vouchedFor whether the lack of a signature needs no further consent, because the site has run exactly this
      *     code before, or because its uploader creates a cluster from it. This never applies to an untrusted signer,
@@ -95,11 +95,15 @@ public record TrustRule(Publishers publishers, boolean requireSignature) {
         }
         if (signature.status() != Status.TRUSTED) {
             addUnsigned(plan, code, unverified(code.title(), signature));
-        } else if (!code.uncovered().isEmpty()) {
+        }
+        if (!code.uncovered().isEmpty()) {
+            String others = String.join(", ", code.uncovered());
             addUnsigned(
                     plan,
                     code,
-                    "The signature of " + code.title() + " does not cover " + String.join(", ", code.uncovered()));
+                    signature.status() == Status.TRUSTED
+                            ? "The signature of " + code.title() + " does not cover " + others
+                            : code.title() + " also runs " + others + " from the site's content");
         }
         addSignerChanges(plan, code);
         return plan.build();

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.bowline.api.plan.Plan;
 import org.bowline.base.release.PublisherKey;
 import org.bowline.base.trust.Verification.Status;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -96,5 +97,14 @@ class TrustRuleTest {
                 vouchedFor);
 
         assertThat(outcome(rule(CodeKind.APPLICATION, false).assess(code))).isEqualTo(expected);
+    }
+
+    @Test
+    void theConsentToUnsignedCodeNamesTheImagesFromOtherUploads() {
+        var code = new TrustRule.Code(
+                "shop", signature(Status.UNSIGNED), Optional.empty(), List.of("db:1"), List.of(), false);
+
+        assertThat(rule(CodeKind.APPLICATION, false).assess(code).consents())
+                .anyMatch(consent -> consent.what().contains("db:1"));
     }
 }

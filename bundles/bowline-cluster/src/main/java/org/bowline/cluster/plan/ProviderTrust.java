@@ -157,7 +157,7 @@ public final class ProviderTrust {
         List<Digest> own = item.images().stream().map(Image::digest).toList();
         return provider.images().entrySet().stream()
                 .filter(image -> !own.contains(image.getValue()))
-                .map(Map.Entry::getKey)
+                .map(image -> image.getKey() + "@" + image.getValue())
                 .sorted()
                 .toList();
     }

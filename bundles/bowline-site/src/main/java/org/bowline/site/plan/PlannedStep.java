@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.site.targets.Comparison;
 import org.bowline.site.targets.Target;
 
@@ -15,7 +17,7 @@ import org.bowline.site.targets.Target;
  *
  * @param target see {@link Target#id}
  * @param consents the names of the consents that the plan listed for it
- * @param privileges a hash of each privilege among those consents
+ * @param risks a hash of each of those consents that allows code or a privilege
  * @param localChanges a hash of the local changes that the plan listed for it
  * @param reviewed whether the plan included the module's own plan
  * @param usesSecrets whether it needs a secret that the user has entered
@@ -24,29 +26,46 @@ public record PlannedStep(
         String target,
         String title,
         List<String> consents,
-        List<String> privileges,
+        List<String> risks,
         String localChanges,
         boolean reviewed,
         boolean usesSecrets) {
+    /** The consents that apply only to the cases that the plan listed. */
+    private static final Set<String> EXACT = Set.of(Target.PRIVILEGES, TrustRule.UNSIGNED);
+
     public PlannedStep {
         consents = List.copyOf(consents);
-        privileges = List.copyOf(privileges);
+        risks = List.copyOf(risks);
     }
 
-    static List<String> privilegesOf(Plan plan) {
+    static List<String> risksOf(Plan plan) {
         return plan.consents().stream()
-                .filter(consent -> consent.name().equals(Target.PRIVILEGES))
+                .filter(consent -> EXACT.contains(consent.name()))
                 .map(consent -> Baseline.hash(consent.what()))
                 .toList();
     }
 
-    /** Returns the approval for the step. After an earlier step, a chart can ask for more than the user has seen. */
+    /**
+     * Returns the approval for the step. Since the user has seen the plan, an upload may have changed the image that a
+     * tag refers to, and an earlier step may have caused a chart to ask for more privileges.
+     *
+     * @throws org.bowline.api.RefusedException if the module's plan now needs a consent that the user has not given
+     */
     public Approval approval(Target own, Actor actor) throws IOException {
-        List<String> accepted = new ArrayList<>(consents);
-        if (reviewed && !privileges.isEmpty() && !privileges.containsAll(privilegesOf(own.plan(actor)))) {
-            accepted.remove(Target.PRIVILEGES);
+        if (risks.isEmpty()) {
+            return Approval.accepting(String.join(",", consents));
         }
-        return Approval.accepting(String.join(",", accepted));
+        Plan now = own.plan(actor);
+        List<String> accepted = new ArrayList<>(consents);
+        now.consents().stream().filter(this::isNew).forEach(consent -> accepted.remove(consent.name()));
+        Approval.accepting(String.join(",", accepted)).check(now);
+        return Approval.of(now);
+    }
+
+    /** An outline cannot list the privileges, so it has asked for all of them. */
+    private boolean isNew(Plan.Consent consent) {
+        boolean coveredByOutline = !reviewed && consent.name().equals(Target.PRIVILEGES);
+        return EXACT.contains(consent.name()) && !coveredByOutline && !risks.contains(Baseline.hash(consent.what()));
     }
 
     static String hashOf(List<String> localChanges) {

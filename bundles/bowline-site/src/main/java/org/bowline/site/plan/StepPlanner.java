@@ -176,7 +176,7 @@ final class StepPlanner {
                 target.id(),
                 own.title(),
                 own.consents().stream().map(Plan.Consent::name).distinct().toList(),
-                PlannedStep.privilegesOf(own),
+                PlannedStep.risksOf(own),
                 PlannedStep.hashOf(localChanges),
                 preview.reviewed(),
                 usesSecrets(target)));

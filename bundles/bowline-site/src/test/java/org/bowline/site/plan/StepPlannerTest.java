@@ -14,11 +14,14 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.base.trust.TrustRule;
 import org.bowline.site.FakeTarget;
 import org.bowline.site.file.SiteRefusals;
 import org.bowline.site.targets.Target;
 import org.bowline.spi.rest.Role;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StepPlannerTest {
     private final FakeTarget first = new FakeTarget("first", "1");
@@ -111,15 +114,20 @@ class StepPlannerTest {
                 .containsExactly("Set first", "Wait for kubernetes/version", "Set second");
     }
 
-    @Test
-    void aStepDoesNotAcceptAPrivilegeThatThePlanDidNotShow() throws IOException {
-        first.consent = Target.PRIVILEGES;
+    @ParameterizedTest
+    @ValueSource(strings = {Target.PRIVILEGES, TrustRule.UNSIGNED})
+    void aStepDoesNotAcceptCodeOrAPrivilegeThatThePlanDidNotShow(String consent) throws IOException {
+        first.consent = consent;
         PlannedStep step = steps().get(0);
-        step.approval(first, Actor.SYSTEM).check(first.plan(Actor.SYSTEM));
+        Approval earlier = step.approval(first, Actor.SYSTEM);
+        earlier.check(first.plan(Actor.SYSTEM));
 
-        first.risk = "The application gets the cluster-admin role";
+        first.risk = "Another risk";
 
-        Approval approval = step.approval(first, Actor.SYSTEM);
-        assertThatIOException().isThrownBy(() -> approval.check(first.plan(Actor.SYSTEM)));
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> step.approval(first, Actor.SYSTEM))
+                .extracting(RefusedException::refusal)
+                .isEqualTo(Approval.CONSENT_REQUIRED);
+        assertThatIOException().isThrownBy(() -> earlier.check(first.plan(Actor.SYSTEM)));
     }
 }
