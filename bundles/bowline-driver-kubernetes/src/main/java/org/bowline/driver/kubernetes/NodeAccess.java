@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
@@ -22,6 +23,7 @@ import org.bowline.driver.kubernetes.client.Kubectl;
 import org.bowline.driver.kubernetes.controller.LoadBalancers;
 import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.NodeSpec;
+import org.bowline.driver.kubernetes.pki.KeyRing;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -125,7 +127,16 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
 
     @Override
     public List<byte[]> deriveSecrets(String purpose) throws IOException {
-        return driver.controlPlane().node().keys().ring().derive(purpose);
+        KeyRing ring = driver.controlPlane().node().keys().ring();
+        // A node that was off during a rotation still has keys that may have been stolen.
+        boolean outdated = driver.cluster()
+                .filter(cluster -> !cluster.rotation().unfinished())
+                .filter(cluster -> !ring.state().hasSwitchedTo(cluster.secretHash()))
+                .isPresent();
+        if (outdated) {
+            throw new RefusedException(Refusal.STARTING, "This node is still fetching the cluster's new keys");
+        }
+        return ring.derive(purpose);
     }
 
     @Override

@@ -65,6 +65,9 @@ public interface KubernetesAccess {
      * the current one, and a key rotation replaces it. The earlier ones follow from new to old. All control-plane nodes
      * have the same secrets, and so has a site backup. They are deleted with the cluster. Listeners are
      * {@linkplain #watch notified} of changes.
+     *
+     * @throws org.bowline.api.RefusedException {@code STARTING} while this node catches up with a rotation that it
+     *     missed
      */
     List<byte[]> deriveSecrets(String purpose) throws IOException;
 

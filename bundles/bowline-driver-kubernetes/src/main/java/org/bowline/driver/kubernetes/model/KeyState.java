@@ -93,6 +93,15 @@ public record KeyState(long version, Stage stage, String secretHash, Ids ids) {
         }
     }
 
+    /**
+     * Returns whether the current keys were made for a cluster secret.
+     *
+     * @param fullHash see {@link org.bowline.api.cluster.Cluster#secretHash}
+     */
+    public boolean hasSwitchedTo(String fullHash) {
+        return stage != Stage.TRUSTING && fullHash.startsWith(secretHash);
+    }
+
     /** Returns whether no rotation is running or due. */
     public boolean isFinalFor(String desiredSecretHash) {
         return stage == Stage.STABLE && secretHash.equals(desiredSecretHash);

@@ -137,4 +137,15 @@ class KeyRingTest {
         assertThatThrownBy(() -> server.verify(parse(issued.ca()).getPublicKey()))
                 .isInstanceOf(SignatureException.class);
     }
+
+    @Test
+    void aRingThatMissedAllOrTheEndOfARotationHasNotSwitchedToTheNewSecret() throws IOException {
+        KeyRing missed = KeyRing.create("0a");
+        KeyRing trusting = missed.advance("0b");
+
+        assertThat(missed.state().hasSwitchedTo("0aff")).isTrue();
+        assertThat(missed.state().hasSwitchedTo("0bff")).isFalse();
+        assertThat(trusting.state().hasSwitchedTo("0bff")).isFalse();
+        assertThat(trusting.advance("0b").state().hasSwitchedTo("0bff")).isTrue();
+    }
 }
