@@ -58,7 +58,12 @@ public final class SiteHistory {
             all.putAll(answers.toRemember());
             Set<String> names = new TreeSet<>(unconfirmed);
             if (role.covers(Role.ADMIN)) {
-                names.removeAll(answers.values(false).keySet());
+                // The plan has not shown a remembered value that is invalid for this package.
+                answers.values(false).forEach((name, shown) -> {
+                    if (shown.equals(all.get(name))) {
+                        names.remove(name);
+                    }
+                });
             } else {
                 names.addAll(all.keySet().stream()
                         .filter(name -> !Objects.equals(all.get(name), variables.get(name)))

@@ -74,4 +74,17 @@ class PackageRulesTest {
         assertThat(site.started(attempt(2), remembered, Role.ADMIN).unconfirmed())
                 .isEmpty();
     }
+
+    @Test
+    void aDeployersValueThatThePlanDidNotShowRemainsUnconfirmed() throws IOException {
+        List<Variable> text = List.of(new Variable("key", "", Variable.Type.TEXT, Optional.empty(), Optional.empty()));
+        List<Variable> number =
+                List.of(new Variable("key", "", Variable.Type.NUMBER, Optional.of("1"), Optional.empty()));
+        SiteHistory.State site = SiteHistory.State.NONE.started(
+                attempt(1), new Answers(text, Map.of(), Map.of("key", "planted")), Role.DEPLOYER);
+
+        SiteHistory.State next = site.started(attempt(2), new Answers(number, site.variables(), Map.of()), Role.ADMIN);
+
+        assertThat(next.unconfirmed()).containsExactly("key");
+    }
 }
