@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bowline.applications.values.Values;
 import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.application.SiteManifest;
@@ -153,11 +154,18 @@ final class PackSite {
 
     private void checkSecrets(SharedSetting setting) {
         setting.values().forEach((field, values) -> {
+            String pointer = Pointers.child(Pointers.child("/settings", setting.pid()), field);
+            boolean isSet =
+                    !values.isEmpty() || !file.json().at(pointer).asText("").isEmpty(); // a variable can be empty
             boolean fromSecret = setting.secrets().containsKey(field);
-            if (!values.isEmpty() && schema.isSecret(setting.pid(), field).orElse(fromSecret) != fromSecret) {
+            Optional<Boolean> secret = schema.isSecret(setting.pid(), field);
+            if (isSet && secret.orElse(fromSecret) != fromSecret) {
                 file.report(new SiteFileException(
-                        Pointers.child(Pointers.child("/settings", setting.pid()), field),
+                        pointer,
                         fromSecret ? "the site would show this value" : "its variable must have the type secret"));
+            } else if (isSet && secret.isEmpty() && !fromSecret && Values.isSecretName(field)) {
+                log.println("Warning: The site and its receipts will show %s of %s, unless it is a secret variable."
+                        .formatted(field, setting.pid()));
             }
         });
     }

@@ -130,7 +130,15 @@ record SiteApplication(
                 .valueStream()
                 .map(path -> Pointers.ofPath(path.asText()))
                 .toList();
-        for (String secret : secrets) {
+        // A variable whose example is empty shows up only in the file's own values.
+        Set<String> written = new TreeSet<>(secrets);
+        if (entry.path("values") instanceof ObjectNode unresolved) {
+            new Values(unresolved.deepCopy(), schema.all())
+                    .secrets().keySet().stream()
+                            .filter(place -> application.values().at(place).isTextual())
+                            .forEach(written::add);
+        }
+        for (String secret : written) {
             if (!application.secrets().containsKey(secret) && !allowed.contains(secret)) {
                 file.report(
                         new SiteFileException(

@@ -44,6 +44,7 @@ class PackSiteTest {
             line 5: settings.bowline.ingress.domian        | settings:\\n  bowline.ingress:\\n    domian: a
             line 4: releases.0                             | releases:\\n  - missing.release
             line 4: settings.bowline.alerts.token          | settings:\\n  bowline.alerts: {token: hunter2}
+            line 4: settings.bowline.alerts.token          | variables: {t: {default: ''}}\\nsettings: {bowline.alerts: {token: '${t}'}}
             line 3: backup.host: the variable              | backup: {host: '${typo}'}
             line 3                                         | version: 3
             """)
