@@ -85,7 +85,7 @@ class SitePackageLongIT extends ApplicationScenario {
         assertThat(apply(INVALID, first, "")).contains("virtualIp needs a value");
         assertThat(rest().get("/cluster").hasNonNull("cluster")).isFalse();
 
-        assertThat(apply(REFUSED, first, withVariables())).contains("unsigned", "Kubernetes " + Inputs.VERSION);
+        assertThat(apply(REFUSED, first, withVariables())).contains("Needs consent (unsigned): Kubernetes");
         apply(0, first, withVariables() + " --accept unsigned");
 
         site.fetchKubeconfig();
