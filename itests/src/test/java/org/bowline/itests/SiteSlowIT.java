@@ -98,6 +98,11 @@ class SiteSlowIT {
     @Order(2)
     void variablesAreEnteredOnceAndASecretIsNotShown() throws Exception {
         Path first = pack(1, "", "");
+        run(2, "", "site:apply -y --set token=hunter2 " + first);
+        assertThat(leader.base().resolve("log/bowline.log"))
+                .content()
+                .contains("bowline-command")
+                .doesNotContain("hunter2", "%t");
         assertThat(run(5, "token: x", "site:apply -y -f - --set server=192.0.2.7 " + first))
                 .contains("unsigned");
 

@@ -68,6 +68,8 @@ public abstract class BowlineCommand implements Action {
      */
     @Override
     public final @Nullable Object execute() throws Exception {
+        // Gogo names the thread after the whole command line, which would put any secret in it into thread dumps.
+        Thread.currentThread().setName("bowline-command");
         CommandOutput out = new CommandOutput(Objects.requireNonNull(session));
         try {
             require(requiredRole(getClass()));
