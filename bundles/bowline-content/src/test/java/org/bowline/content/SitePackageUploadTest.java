@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Image;
@@ -167,5 +168,15 @@ class SitePackageUploadTest extends ContentSiteFixture {
         for (int length : List.of(20_000, whole.length / 2, whole.length - 2 * TarHeader.BLOCK)) {
             assertThat(refusal(Arrays.copyOf(whole, length)).refusal().code()).isEqualTo("package-truncated");
         }
+    }
+
+    /** The trust rule asks for no consent to an unsigned Kubernetes bundle that is the user's own upload. */
+    @Test
+    void aPartDoesNotCountAsTheUsersOwnUpload() throws IOException {
+        upload(pack(Part.of("notes.txt", NOTES, Form.INCLUDED)));
+
+        assertThat(a.catalog.items())
+                .map(CatalogItem::addedBy)
+                .containsOnly(new Actor(Site.ADMIN.name(), "site-package"));
     }
 }

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -70,12 +72,12 @@ final class Publication {
         Map<FolderUpload.File, Identified> parts =
                 unpackSite(whole.digest(), description.name(), kind, upload.offset(), upload::read, plain);
         if (!parts.isEmpty()) {
-            List<CatalogItem> items = publish(parts, plain, description.actor());
+            List<CatalogItem> items = publish(parts, parts.keySet(), plain, description.actor());
             return items.get(items.size() - 1);
         }
         Identified file = identify(whole.digest(), description.name(), kind, upload.offset(), upload::read, plain);
         if (file.decompressed().isPresent()) {
-            return publish(Map.of(file.decompressed().get(), file), plain, description.actor())
+            return publish(Map.of(file.decompressed().get(), file), Set.of(), plain, description.actor())
                     .get(0);
         }
         Function<Digest, CatalogItem> item = manifest -> item(whole.digest(), file, manifest, description.actor());
@@ -94,6 +96,7 @@ final class Publication {
     /** Adds a folder's files to the catalog; see {@link #publish(OpenUpload, OpenUpload.Completed, FolderUpload)}. */
     List<CatalogItem> publish(FolderUpload folder, Actor actor) throws IOException {
         Map<FolderUpload.File, Identified> files = new LinkedHashMap<>();
+        Set<FolderUpload.File> unpacked = new HashSet<>();
         long imageBytes = 0;
         for (FolderUpload.File file : folder.files()) {
             Map<FolderUpload.File, Identified> found = unpackSite(
@@ -103,6 +106,7 @@ final class Publication {
                     file.manifest().size(),
                     at -> folder.open(file, at),
                     folder);
+            unpacked.addAll(found.keySet());
             if (found.isEmpty()) {
                 Identified identified = identify(file, folder);
                 found = Map.of(identified.decompressed().orElse(file), identified);
@@ -113,7 +117,7 @@ final class Publication {
             ImageBudget.requireFits(imageBytes); // check early, before the names of 2000 archives fill the heap
             files.putAll(found);
         }
-        return publish(files, folder, actor);
+        return publish(files, unpacked, folder, actor);
     }
 
     /** Returns no files unless the upload is a site package; see {@link SitePackageUpload#unpack}. */
@@ -135,15 +139,21 @@ final class Publication {
                 manifest.content(), file.name(), file.kind(), manifest.size(), at -> folder.open(file, at), folder);
     }
 
-    private List<CatalogItem> publish(Map<FolderUpload.File, Identified> files, FolderUpload folder, Actor actor)
+    /** @param unpacked the files from site packages, which must not count as files that the user has chosen */
+    private List<CatalogItem> publish(
+            Map<FolderUpload.File, Identified> files, Set<FolderUpload.File> unpacked, FolderUpload folder, Actor actor)
             throws IOException {
+        Actor viaPackage = new Actor(actor.name(), "site-package");
         List<CatalogItem> named = new ArrayList<>();
         Map<Digest, ManifestFiles.Draft> manifests = new HashMap<>();
         List<CatalogItem> drafts;
         try {
             Map<FolderUpload.File, Digest> written = writeAll(files.keySet(), folder, manifests);
-            files.forEach((file, inside) -> named.add(
-                    item(file.manifest().content(), inside, Objects.requireNonNull(written.get(file)), actor)));
+            files.forEach((file, inside) -> named.add(item(
+                    file.manifest().content(),
+                    inside,
+                    Objects.requireNonNull(written.get(file)),
+                    unpacked.contains(file) ? viaPackage : actor)));
             drafts = joined(named);
             store.manifests().keepAll(manifests, () -> store.refs().putAll(newReferences(drafts)));
         } finally {

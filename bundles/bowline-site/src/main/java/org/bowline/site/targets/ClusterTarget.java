@@ -123,17 +123,12 @@ record ClusterTarget(
 
     @Override
     public Plan plan(Actor actor) throws IOException {
-        return clusters.plan(change(), viaPackage(actor));
+        return clusters.plan(change(), actor);
     }
 
     @Override
     public void start(Approval approval, Actor actor) throws IOException {
-        clusters.change(change(), approval, viaPackage(actor), view -> {});
-    }
-
-    /** The package's author chose the bundle, so it must not count as a file that this user has uploaded. */
-    private static Actor viaPackage(Actor actor) {
-        return new Actor(actor.name(), "site-package");
+        clusters.change(change(), approval, actor, view -> {});
     }
 
     /** A failed node keeps a change from settling, so it is a problem rather than something to wait for. */
