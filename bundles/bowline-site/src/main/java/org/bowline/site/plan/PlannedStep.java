@@ -1,11 +1,12 @@
 package org.bowline.site.plan;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.base.trust.TrustRule;
@@ -49,16 +50,23 @@ public record PlannedStep(
      * Returns the approval for the step. Since the user has seen the plan, an upload may have changed the image that a
      * tag refers to, and an earlier step may have caused a chart to ask for more privileges.
      *
-     * @throws org.bowline.api.RefusedException if the module's plan now needs a consent that the user has not given
+     * @throws RefusedException if the module's plan now needs a consent that the user has not given
      */
     public Approval approval(Target own, Actor actor) throws IOException {
+        Approval named = Approval.accepting(String.join(",", consents));
         if (risks.isEmpty()) {
-            return Approval.accepting(String.join(",", consents));
+            return named;
         }
         Plan now = own.plan(actor);
-        List<String> accepted = new ArrayList<>(consents);
-        now.consents().stream().filter(this::isNew).forEach(consent -> accepted.remove(consent.name()));
-        Approval.accepting(String.join(",", accepted)).check(now);
+        Optional<Plan.Consent> unseen =
+                now.consents().stream().filter(this::isNew).findFirst();
+        if (unseen.isPresent()) {
+            throw new RefusedException(
+                    Refusal.PLAN_CHANGED,
+                    "The step needs a consent that the plan did not show: "
+                            + unseen.get().what());
+        }
+        named.check(now);
         return Approval.of(now);
     }
 

@@ -127,7 +127,7 @@ class StepPlannerTest {
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> step.approval(first, Actor.SYSTEM))
                 .extracting(RefusedException::refusal)
-                .isEqualTo(Approval.CONSENT_REQUIRED);
+                .isEqualTo(Refusal.PLAN_CHANGED);
         assertThatIOException().isThrownBy(() -> earlier.check(first.plan(Actor.SYSTEM)));
     }
 }
