@@ -111,7 +111,7 @@ final class ShowRelease implements OfflineCommand {
         if (!trusted) {
             throw CliException.preconditionFailed(
                     path + " is not signed by any publisher in " + publishers,
-                    "Sign it with bowline sign, or specify the directory that contains its publisher's key");
+                    "Specify the directory with its publisher's key. If a signature is not valid, get a new copy");
         }
     }
 
