@@ -75,6 +75,7 @@ public final class Recorder {
 
     private final Group group;
     private final Presence presence;
+    private final KubernetesAccess kubernetes;
     private final GraphStore store;
     private final ReconcileLoop loop = new ReconcileLoop("bowline-graphs", this::round);
     private volatile Map<String, ApplicationSampler.Sample> latest = Map.of();
@@ -96,20 +97,16 @@ public final class Recorder {
                 presence,
                 new GraphStore(host.data().resolve("graphs/history.zip"), InstantSource.system()),
                 new HostSampler(host.data(), Path.of("/"), System::nanoTime),
-                new ApplicationSampler(kubernetes));
+                kubernetes);
     }
 
-    Recorder(
-            Group group,
-            Presence presence,
-            GraphStore store,
-            HostSampler hostSampler,
-            ApplicationSampler applicationSampler) {
+    Recorder(Group group, Presence presence, GraphStore store, HostSampler hostSampler, KubernetesAccess kubernetes) {
         this.group = group;
         this.presence = presence;
         this.store = store;
         this.hostSampler = hostSampler;
-        this.applicationSampler = applicationSampler;
+        this.kubernetes = kubernetes;
+        applicationSampler = new ApplicationSampler(kubernetes);
     }
 
     @Activate
@@ -140,24 +137,22 @@ public final class Recorder {
         }
         store.record(samples);
         if (view.hasState()) {
-            deleteFormerMembers(view, samples.keySet());
+            deleteObsolete(view, samples.keySet());
         }
         return store.untilNextRound();
     }
 
     /** An unlinked host must keep nothing of its former group, which includes the applications and volumes. */
-    private void deleteFormerMembers(GroupView view, Set<Subject> existing) {
+    private void deleteObsolete(GroupView view, Set<Subject> existing) {
         List<Subject> obsolete = new ArrayList<>(store.subjects(SubjectKind.HOST));
-        obsolete.removeAll(existing);
-        if (obsolete.isEmpty()) {
-            return;
-        }
-        if (view.members().size() == 1) {
+        if (view.members().size() == 1 && kubernetes.clusterId().isEmpty()) {
             obsolete.addAll(store.subjects(SubjectKind.APPLICATION));
             obsolete.addAll(store.subjects(SubjectKind.VOLUME));
-            obsolete.removeAll(existing);
         }
-        store.delete(obsolete);
+        obsolete.removeAll(existing);
+        if (!obsolete.isEmpty()) {
+            store.delete(obsolete);
+        }
     }
 
     private Map<Metric, Double> sampleHost() {

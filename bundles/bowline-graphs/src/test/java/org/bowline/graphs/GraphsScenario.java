@@ -23,7 +23,6 @@ import org.bowline.api.identity.Endpoint;
 import org.bowline.api.peers.HostResources;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
-import org.bowline.graphs.source.ApplicationSampler;
 import org.bowline.graphs.source.HostSampler;
 import org.bowline.graphs.store.GraphStore;
 import org.bowline.kubernetes.client.api.ClusterState;
@@ -65,6 +64,7 @@ abstract class GraphsScenario {
         final LoopbackPeers peers;
         final MemoryPresence presence;
         final Path root;
+        Optional<String> clusterId = Optional.empty();
         Recorder recorder;
         SiteGraphs graphs;
 
@@ -96,15 +96,18 @@ abstract class GraphsScenario {
 
         /** Starts the module. Other hosts keep asking its first instance. */
         void start() {
-            KubernetesAccess kubernetes = TestServices.proxy(
-                    KubernetesAccess.class,
-                    (self, method, arguments) -> method.getName().equals("state") ? ClusterState.of() : List.of());
+            KubernetesAccess kubernetes =
+                    TestServices.proxy(KubernetesAccess.class, (self, method, arguments) -> switch (method.getName()) {
+                        case "state" -> ClusterState.of();
+                        case "clusterId" -> clusterId;
+                        default -> List.of();
+                    });
             recorder = new Recorder(
                     group,
                     presence,
                     new GraphStore(file(), () -> now),
                     new HostSampler(root, root, System::nanoTime),
-                    new ApplicationSampler(kubernetes));
+                    kubernetes);
             recorder.round(); // takes only the first reading
             graphs = new SiteGraphs(recorder, group, presence, peers);
         }

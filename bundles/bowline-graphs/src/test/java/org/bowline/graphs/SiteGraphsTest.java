@@ -230,15 +230,18 @@ class SiteGraphsTest extends GraphsScenario {
 
     @Test
     void aLeaderKeepsTheGraphsOfItsApplicationsWhenItsLastFollowerLeaves() throws IOException {
+        leader.clusterId = Optional.of("cluster");
         shopIs("healthy");
+        applications.clear(); // as while the applications module restarts
 
         Member member = leader.group.view().member(follower.member.id()).orElseThrow();
         leader.group.commit(Commit.of(Actor.SYSTEM, new Change.Expel(member.id(), member.link())));
+        nextMinute();
         shopIs("down");
 
         assertThat(savedSubjects(leader)).containsExactly(leader.member.id().value(), "shop@retail");
         assertThat(values(leader.graphs.ofCluster(SubjectKind.APPLICATION, "shop", Range.HOUR), "healthy"))
-                .endsWith(100.0, 0.0);
+                .endsWith(100.0, null, 0.0);
     }
 
     private static List<String> savedSubjects(Machine host) throws IOException {
