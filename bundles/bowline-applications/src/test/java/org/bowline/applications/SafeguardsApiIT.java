@@ -53,7 +53,10 @@ class SafeguardsApiIT extends ModuleFixture {
     }
 
     private static List<String> consents(Applications.Proposal proposal) throws IOException {
-        return proposal.plan().consents().stream().map(Plan.Consent::name).toList();
+        return proposal.plan().consents().stream()
+                .map(Plan.Consent::name)
+                .distinct()
+                .toList();
     }
 
     private String reclaimPolicy(Volume volume) {
