@@ -64,7 +64,8 @@ public record PlannedStep(
             throw new RefusedException(
                     Refusal.PLAN_CHANGED,
                     "The step needs a consent that the plan did not show: "
-                            + unseen.get().what());
+                            + unseen.get().what()
+                            + ". Apply the package again to review it");
         }
         named.check(now);
         return Approval.of(now);
