@@ -54,8 +54,18 @@ class PurgeNetnsIT {
                 .toAbsolutePath()
                 .toString();
 
-        String codes =
-                ExternalProgram.run("unshare", "--mount", "sh", "-ec", KUBERNETES, "sh", folder.toString(), control);
+        // The script must not see the daemons of a lab that is running on this machine.
+        String codes = ExternalProgram.run(
+                "unshare",
+                "--pid",
+                "--fork",
+                "--mount-proc",
+                "sh",
+                "-ec",
+                KUBERNETES,
+                "sh",
+                folder.toString(),
+                control);
 
         assertThat(codes.lines()).containsExactly("1", "1", "0");
         assertThat(folder.resolve("lib/bowline")).doesNotExist();
