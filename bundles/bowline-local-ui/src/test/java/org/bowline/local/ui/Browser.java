@@ -163,8 +163,15 @@ final class Browser implements AutoCloseable {
 
     void press(String name) throws IOException {
         seeEnabled(name);
-        HtmlElement button = button(name);
-        interact(button::click);
+        click(button(name));
+    }
+
+    /** A dialog opens shortly after it has been rendered. Until then, a click on its elements would be ignored. */
+    private void click(HtmlElement element) {
+        await(() -> assertThat(read(element::isDisplayed))
+                .as("%s is displayed", element)
+                .isTrue());
+        interact(element::click);
     }
 
     /** Sends the second click of a double-click to whichever button now has this name. */
@@ -229,12 +236,12 @@ final class Browser implements AutoCloseable {
                 .getNodeValue();
     }
 
-    /** Selects a radio button by its title. */
+    /** Clicks a radio button or a checkbox by its title. */
     void mark(String title) throws IOException {
         String named = "//label[.//strong='" + title + "']/input";
         await(() -> assertThat(read(() -> page.getByXPath(named))).as(title).isNotEmpty());
         HtmlElement input = read(() -> page.getFirstByXPath(named));
-        interact(input::click);
+        click(input);
     }
 
     /** Hides or shows the tab. */
