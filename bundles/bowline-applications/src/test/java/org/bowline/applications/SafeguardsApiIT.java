@@ -53,10 +53,7 @@ class SafeguardsApiIT extends ModuleFixture {
     }
 
     private static List<String> consents(Applications.Proposal proposal) throws IOException {
-        return proposal.plan().consents().stream()
-                .map(Plan.Consent::name)
-                .distinct()
-                .toList();
+        return proposal.plan().consents().stream().map(Plan.Consent::name).toList();
     }
 
     private String reclaimPolicy(Volume volume) {
@@ -122,7 +119,8 @@ class SafeguardsApiIT extends ModuleFixture {
         install("").start(Approval.ANY);
         assertThat(finish(steps)).isEmpty();
 
-        assertThat(consents(upgrade(""))).containsExactly(TrustRule.UNSIGNED, TrustRule.SIGNER_CHANGE);
+        assertThat(consents(upgrade("")))
+                .containsExactly(TrustRule.UNSIGNED, TrustRule.UNSIGNED, TrustRule.SIGNER_CHANGE);
         refusal(Approval.CONSENT_REQUIRED, () -> upgrade("").start(Approval.accepting(TrustRule.UNSIGNED)));
         complete(upgrade(""));
         assertThat(consents(upgrade("text: other")))
@@ -130,7 +128,9 @@ class SafeguardsApiIT extends ModuleFixture {
                 .isEmpty();
 
         content.addImage(Fixtures.digest(3));
-        assertThat(consents(upgrade(""))).as("another image with the same tag").containsExactly(TrustRule.UNSIGNED);
+        assertThat(consents(upgrade("")))
+                .as("another image with the same tag")
+                .containsExactly(TrustRule.UNSIGNED, TrustRule.UNSIGNED);
     }
 
     @Test
