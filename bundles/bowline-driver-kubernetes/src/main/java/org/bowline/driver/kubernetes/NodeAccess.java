@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
@@ -16,6 +15,7 @@ import org.bowline.api.identity.Host;
 import org.bowline.driver.kubernetes.access.KubeconfigStore;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.driver.kubernetes.api.NetworkAccess;
 import org.bowline.driver.kubernetes.api.NetworkModule;
 import org.bowline.driver.kubernetes.api.NetworkOffer;
@@ -134,7 +134,8 @@ public final class NodeAccess implements KubernetesAccess, NetworkAccess {
                 .filter(cluster -> !ring.state().hasSwitchedTo(cluster.secretHash()))
                 .isPresent();
         if (outdated) {
-            throw new RefusedException(Refusal.STARTING, "This node is still fetching the cluster's new keys");
+            throw new RefusedException(
+                    KubernetesRefusals.KEYS_OUTDATED, "This node is still fetching the cluster's new keys");
         }
         return ring.derive(purpose);
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.group.Entry;
@@ -21,6 +22,7 @@ import org.bowline.base.rpc.Rpc;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.volumes.keys.MasterKey;
 import org.bowline.volumes.state.KeyHolders;
 import org.bowline.volumes.state.SnapshotCatalog;
@@ -147,6 +149,9 @@ public final class KeyHandover implements ProtocolHandler {
             try {
                 derived = MasterKeys.deriveFrom(kubernetes);
             } catch (IOException e) {
+                if (e instanceof RefusedException refused && refused.reason().is(KubernetesRefusals.KEYS_OUTDATED)) {
+                    keys.forgetCurrent();
+                }
                 LOG.trace("The driver does not have the cluster's keys yet, which it reports itself", e);
                 return;
             }

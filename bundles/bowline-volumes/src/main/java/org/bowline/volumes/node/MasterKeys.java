@@ -101,7 +101,10 @@ public final class MasterKeys {
         return current;
     }
 
-    /** Call this during a rotation, whose old key may have been stolen, and on a follower, which would miss one. */
+    /**
+     * Call this during a rotation and after a missed one, because the old key may have been stolen. Also call it on a
+     * follower, which would miss a rotation.
+     */
     synchronized void forgetCurrent() throws IOException {
         if (keys().containsKey(currentId)) {
             currentFile.delete();

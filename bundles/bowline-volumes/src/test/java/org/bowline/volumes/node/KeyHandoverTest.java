@@ -14,10 +14,16 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.Actor;
+import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
+import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.content.Digest;
@@ -26,6 +32,7 @@ import org.bowline.api.group.Slice;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import org.bowline.driver.kubernetes.api.KubernetesRefusals;
 import org.bowline.testkit.TestServices;
 import org.bowline.volumes.TestSite;
 import org.bowline.volumes.TestSite.Agent;
@@ -45,6 +52,8 @@ class KeyHandoverTest {
 
     private final Map<Agent, KeyHandover> handovers = new HashMap<>();
     private volatile List<MasterKey> clusterKeys = List.of(TestTree.MASTER);
+    private volatile Optional<RefusalType> driverRefusal = Optional.empty();
+    private final CountDownLatch refused = new CountDownLatch(1);
     private Agent a;
     private Agent b;
     private Agent c;
@@ -75,12 +84,19 @@ class KeyHandoverTest {
             case "clusterId" ->
                 clusters(host).get(Cluster.KEY).map(cluster -> cluster.value().id());
             case "watch" -> host.group.watch((Runnable) arguments[0]);
-            case "deriveSecrets" ->
-                clusterKeys.stream()
-                        .map(key -> HexFormat.of().parseHex(key.secret()))
-                        .toList();
+            case "deriveSecrets" -> secrets();
             default -> throw new AssertionError(method);
         });
+    }
+
+    private List<byte[]> secrets() throws RefusedException {
+        if (driverRefusal.isPresent()) {
+            refused.countDown();
+            throw new RefusedException(driverRefusal.get(), "No keys");
+        }
+        return clusterKeys.stream()
+                .map(key -> HexFormat.of().parseHex(key.secret()))
+                .toList();
     }
 
     private static Slice<Cluster> clusters(Agent host) {
@@ -270,5 +286,30 @@ class KeyHandoverTest {
         deleteCluster();
 
         assertThat(a.store.keys().current(driver(a))).isNotEqualTo(TestTree.MASTER);
+    }
+
+    @Test
+    void aNodeThatMissedARotationDoesNotContinueWithItsKeyWhenTheClusterIsDeleted() throws Exception {
+        assertThat(keyAfterDeletion(KubernetesRefusals.KEYS_OUTDATED)).isNotEqualTo(TestTree.MASTER);
+    }
+
+    @Test
+    void aNodeWhoseDriverHasStoppedContinuesWithItsKeyWhenTheClusterIsDeleted() throws Exception {
+        assertThat(keyAfterDeletion(Refusal.STARTING)).isEqualTo(TestTree.MASTER);
+    }
+
+    /** Restarts the module on a node whose driver refuses to derive keys, and then deletes the cluster. */
+    private MasterKey keyAfterDeletion(RefusalType refusal) throws Exception {
+        await().until(() -> Files.exists(a.host.data().resolve("snapshot-keys/current")));
+        handovers.values().forEach(KeyHandover::close);
+        driverRefusal = Optional.of(refusal);
+        startHandover(a);
+        assertThat(refused.await(30, TimeUnit.SECONDS)).isTrue();
+        // The keys are published later in the same round.
+        MasterKey other = MasterKey.random();
+        a.store.keys().add(List.of(other));
+        deleteCluster();
+        awaitKeys(a, TestTree.MASTER, other);
+        return a.store.keys().current(driver(a));
     }
 }

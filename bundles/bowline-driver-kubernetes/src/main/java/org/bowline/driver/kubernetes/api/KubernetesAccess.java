@@ -66,8 +66,8 @@ public interface KubernetesAccess {
      * have the same secrets, and so has a site backup. They are deleted with the cluster. Listeners are
      * {@linkplain #watch notified} of changes.
      *
-     * @throws org.bowline.api.RefusedException {@code STARTING} while this node catches up with a rotation that it
-     *     missed
+     * @throws org.bowline.api.RefusedException {@link KubernetesRefusals#KEYS_OUTDATED} while this node catches up with
+     *     a rotation that it missed
      */
     List<byte[]> deriveSecrets(String purpose) throws IOException;
 

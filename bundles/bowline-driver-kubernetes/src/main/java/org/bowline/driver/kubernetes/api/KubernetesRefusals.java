@@ -15,6 +15,14 @@ public final class KubernetesRefusals {
             503,
             "The cluster's objects do not fit in Bowline's cache",
             "Use bowline kubectl to delete or scale down the largest workloads. No snapshots are taken until then. Bowline tries again within two minutes.");
+
+    /** @since 4.2 */
+    public static final RefusalType KEYS_OUTDATED = RefusalType.of(
+            "kubernetes-keys-outdated",
+            503,
+            "This node has missed a key rotation",
+            "Wait until the node has fetched the new keys, or use another control-plane node.");
+
     public static final RefusalType NOT_CONFIRMED = RefusalType.of(
             "not-confirmed",
             400,
