@@ -21,6 +21,7 @@ import org.bowline.applications.api.Deployments;
 import org.bowline.applications.chart.ChartPackage;
 import org.bowline.applications.chart.Packages;
 import org.bowline.applications.helm.Revision;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.ApplicationStatus;
 import org.bowline.applications.model.ConfigureRequest;
 import org.bowline.applications.model.DeployRequest;
@@ -141,7 +142,7 @@ public final class DesiredStates implements Deployments {
 
     @Override
     public Plan planTrust(Desired desired) throws IOException {
-        ChartPackage source = packages.inItem(desired.item());
+        ChartPackage source = packageOf(desired);
         TrustRule rule = packages.trustRule();
         return rule.assess(new TrustRule.Code(
                 source.title(),
@@ -206,7 +207,7 @@ public final class DesiredStates implements Deployments {
     }
 
     private Current read(Desired desired, MemoryBudget budget) throws IOException {
-        ChartPackage source = packages.inItem(desired.item());
+        ChartPackage source = packageOf(desired);
         SchemaSecrets schema = SchemaSecrets.of(packages.files(source, budget).schema(), budget);
         if (kubernetes.clusterId().isEmpty()) {
             return new Current(source, Optional.empty(), Values.NONE.declaring(schema.all()), schema.generated());
@@ -214,6 +215,19 @@ public final class DesiredStates implements Deployments {
         ReleaseState state = applications.state(release(desired.name(), desired.namespace()));
         return new Current(
                 source, Optional.of(state), origins.values(state).declaring(schema.all()), schema.generated());
+    }
+
+    /**
+     * The consent to a bare chart names no image digests. A desired state can be reached long after its confirmation,
+     * and by then its tags could refer to other images.
+     */
+    private ChartPackage packageOf(Desired desired) throws RefusedException {
+        ChartPackage source = packages.inItem(desired.item());
+        if (source.manifest().isEmpty()) {
+            throw new RefusedException(
+                    ApplicationRefusals.NOT_A_PACKAGE, source.title() + " is a chart without a list of its images");
+        }
+        return source;
     }
 
     private boolean runsPackage(Current current) throws IOException {

@@ -1,14 +1,18 @@
 package org.bowline.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.plan.Approval;
 import org.bowline.applications.api.Deployments;
+import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,5 +67,21 @@ class DesiredStatesApiIT extends ModuleFixture {
     void valuesThatHelmStoresInAnotherFormDoNotDiffer() throws IOException {
         reach(desired(
                 "1.0.0", "{password: a, ratio: 1.0, half: 0.5, big: 10000000000, none: null, empty: {}, list: []}"));
+    }
+
+    @Test
+    void aChartThatIsNotInAPackageIsRefusedBecauseNoConsentCanNameItsImages() throws IOException {
+        content.addForeignChart("3.0.0");
+        Deployments.Desired bare = desired("3.0.0", "{}");
+
+        List<ThrowingCallable> requests = List.of(
+                () -> deployments.compare(bare),
+                () -> deployments.planTrust(bare),
+                () -> deployments.start(bare, Approval.accepting("unsigned"), USER));
+        for (ThrowingCallable request : requests) {
+            assertThatExceptionOfType(RefusedException.class)
+                    .isThrownBy(request)
+                    .matches(refused -> refused.reason().is(ApplicationRefusals.NOT_A_PACKAGE));
+        }
     }
 }

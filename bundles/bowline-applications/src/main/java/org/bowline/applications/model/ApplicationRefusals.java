@@ -76,6 +76,11 @@ public final class ApplicationRefusals {
             400,
             "The chart cannot be rendered",
             "Correct the values, or ask the publisher for a corrected chart.");
+    public static final RefusalType NOT_A_PACKAGE = RefusalType.of(
+            "application-not-a-package",
+            400,
+            "The chart is not in an application package",
+            "Create the site package with bowline pack, which includes the chart's images.");
     public static final RefusalType REJECTED = RefusalType.of(
             "application-rejected",
             409,

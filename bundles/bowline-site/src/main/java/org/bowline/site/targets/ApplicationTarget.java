@@ -28,6 +28,7 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
     /** Refusals that only another package or other values can resolve. */
     private static final Set<String> FINAL = Set.of(
             "application-values-invalid",
+            "application-not-a-package",
             "application-images-missing",
             "application-disk-full",
             "application-needs-start",
