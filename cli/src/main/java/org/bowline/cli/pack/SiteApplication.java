@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -23,7 +22,6 @@ import org.bowline.applications.values.Values;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.kubernetes.KubernetesManifest;
-import org.bowline.site.file.Pointers;
 import org.bowline.site.file.SiteDefinition.Application;
 import org.bowline.site.file.SiteFileException;
 
@@ -124,36 +122,8 @@ record SiteApplication(
             schema = SchemaSecrets.of(
                     ChartFiles.read(Files.readAllBytes(chart), budget).schema(), budget);
         }
+        SiteSecrets.problems(pointer, entry, application, schema.all()).forEach(file::report);
         Values values = new Values(application.values().deepCopy(), schema.all());
-        Set<String> secrets = values.secrets().keySet();
-        List<String> allowed = entry.path("notSecret")
-                .valueStream()
-                .map(path -> Pointers.ofPath(path.asText()))
-                .toList();
-        // A variable whose example is empty shows up only in the file's own values.
-        Set<String> written = new TreeSet<>(secrets);
-        if (entry.path("values") instanceof ObjectNode unresolved) {
-            new Values(unresolved.deepCopy(), schema.all())
-                    .secrets().keySet().stream()
-                            .filter(place -> application.values().at(place).isTextual())
-                            .forEach(written::add);
-        }
-        for (String secret : written) {
-            if (!application.secrets().containsKey(secret) && !allowed.contains(secret)) {
-                file.report(
-                        new SiteFileException(
-                                pointer + "/values" + secret,
-                                "a secret must not be in the file. Use a variable of the type secret, or list the path under generate or notSecret"));
-            }
-        }
-        for (String place : application.secrets().keySet()) {
-            if (!secrets.contains(place)) {
-                file.report(
-                        new SiteFileException(
-                                pointer + "/values" + place,
-                                "the site would show this value, because neither its name nor the chart's schema marks it as secret"));
-            }
-        }
         return values.generating(Stream.concat(schema.generated().stream(), application.generate().stream())
                         .filter(generated -> !values.has(generated))
                         .toList())
