@@ -8,20 +8,20 @@ public final class TestRows {
 
     /** Returns a copy with another health, such as {@code unreachable}. */
     public static HostRow withHealth(HostRow row, String state, String reason) {
-        return copy(row, row.content(), new HostRow.Cell(state, 100, reason, ""), row.version());
+        return row.withHealth(new HostRow.Cell(state, 100, reason, ""));
     }
 
     /** Returns a copy with another state of its content, such as {@code syncing}. */
     public static HostRow withContent(HostRow row, String state, String reason) {
-        return copy(row, new HostRow.Cell(state, 100, reason, ""), row.health(), row.version());
+        return copy(row, new HostRow.Cell(state, 100, reason, ""), row.version());
     }
 
     /** Returns a copy with another version of the agent. */
     public static HostRow withVersion(HostRow row, String version) {
-        return copy(row, row.content(), row.health(), version);
+        return copy(row, row.content(), version);
     }
 
-    private static HostRow copy(HostRow row, HostRow.Cell content, HostRow.Cell health, String version) {
+    private static HostRow copy(HostRow row, HostRow.Cell content, String version) {
         return new HostRow(
                 row.id(),
                 row.name(),
@@ -31,7 +31,7 @@ public final class TestRows {
                 row.role(),
                 row.status(),
                 content,
-                health,
+                row.health(),
                 version,
                 row.lastContact(),
                 row.self(),

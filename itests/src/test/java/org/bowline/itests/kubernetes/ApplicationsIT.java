@@ -209,8 +209,7 @@ class ApplicationsIT extends ApplicationScenario {
                     .containsPattern("bowline_volume_protected\\{claim=\"guestbook.*} 0");
         }
         shell(9, "app:status guestbook");
-        // The driver probes a silent host, and so notices its loss some seconds before the table of hosts does.
-        eventually(() -> assertThat(shell(9, "status")).contains(cause, "- The application guestbook is down"));
+        assertThat(shell(9, "status")).contains(cause, "- The application guestbook is down");
 
         try (GuestbookTour tour = new GuestbookTour(site.running().get(0), PASSWORD)) {
             tour.seeOutage(cause);

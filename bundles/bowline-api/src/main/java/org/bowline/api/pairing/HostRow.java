@@ -54,6 +54,32 @@ public record HostRow(
     }
 
     /**
+     * Returns a copy with another health status.
+     *
+     * @since 3.2
+     */
+    public HostRow withHealth(Cell other) {
+        return new HostRow(
+                id,
+                name,
+                addresses,
+                uiPort,
+                leader,
+                role,
+                status,
+                content,
+                other,
+                version,
+                lastContact,
+                self,
+                clock,
+                moved,
+                cannotUnlink,
+                cannotForget,
+                resources);
+    }
+
+    /**
      * A change of a host's addresses. Hosts are identified by their keys, so the host remains trusted.
      *
      * @param from the previous addresses

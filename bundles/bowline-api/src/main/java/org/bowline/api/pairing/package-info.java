@@ -3,7 +3,7 @@
  * serialised as JSON.
  */
 @NullMarked
-@Version("3.1.0")
+@Version("3.2.0")
 package org.bowline.api.pairing;
 
 import org.jspecify.annotations.NullMarked;

@@ -6,12 +6,16 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.cluster.LogPage;
 import org.bowline.api.group.Group;
+import org.bowline.api.identity.HostId;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.model.CheckReport;
 import org.bowline.driver.kubernetes.model.Components;
@@ -60,6 +64,15 @@ public final class KubernetesMonitor implements SiteCheck, MetricSource, Support
             return StatusRules.siteProblem(driver.active().hosts()).stream().toList();
         } catch (RefusedException e) {
             return List.of(new Finding("kubernetes", e.reason(), "/cluster", true));
+        }
+    }
+
+    @Override
+    public Set<HostId> lostHosts() {
+        try {
+            return driver.active().hosts().lost().stream().map(Peer::host).collect(Collectors.toSet());
+        } catch (RefusedException notANode) {
+            return Set.of();
         }
     }
 

@@ -117,14 +117,19 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
             return Optional.empty();
         }
         Finding cause = found.get();
+        if (!cause.outage() && !cause.alert() && planned.explainsTheNodes()) {
+            return Optional.empty();
+        }
+        if (SharedCause.LOST_HOST.explains(cause.reason())) { // the host has returned since the checks last ran
+            List<Finding> effects = take(rest, effect -> needsKubernetes(effect) || followsFromLostHost(effect));
+            boolean outage = cause.outage() || effects.stream().anyMatch(Finding::outage);
+            return Optional.of(incident(new Finding(KUBERNETES, cause.reason(), cause.page(), outage), effects));
+        }
         if (cause.outage()) {
             String text = cause.reason().detail();
             Predicate<Finding> hasSameCause =
                     one -> one.reason().detail().contains(text) || (isNotReady(cause) && isNotReady(one));
             return Optional.of(incident(cause, take(rest, hasSameCause.or(Incidents::needsKubernetes))));
-        }
-        if (!cause.alert() && planned.explainsTheNodes()) {
-            return Optional.empty();
         }
         return Optional.of(incident(cause, take(rest, Incidents::needsKubernetes)));
     }

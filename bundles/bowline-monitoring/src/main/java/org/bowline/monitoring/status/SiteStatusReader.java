@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,17 +59,23 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
     private static final int MAX_RESPONSE = 1 << 20; // bytes
     private static final int MAX_SHARED_PROBLEMS = 300;
     private static final String NO_MODULE = "The module that reports this is not running";
+    private static final HostRow.Cell UNREACHABLE = new HostRow.Cell("unreachable", 0, "", "");
 
     enum Query {
         /** Takes no argument, and returns {@link Summaries}. */
         SUMMARIES
     }
 
-    /** What a voter's site checks report. */
-    record Summaries(List<AreaSummary> areas, List<Finding> problems) {
+    /**
+     * What a voter's site checks report.
+     *
+     * @param lostHosts see {@link SiteCheck#lostHosts}
+     */
+    record Summaries(List<AreaSummary> areas, List<Finding> problems, Set<HostId> lostHosts) {
         Summaries {
             areas = List.copyOf(areas);
             problems = List.copyOf(problems);
+            lostHosts = Set.copyOf(lostHosts);
         }
 
         /** Returns what fits into a response. Outages and findings that offer a repair are kept first. */
@@ -78,7 +85,7 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
                             finding -> !finding.outage() && finding.action().isEmpty()))
                     .limit(MAX_SHARED_PROBLEMS)
                     .collect(Collectors.toSet());
-            return new Summaries(areas, problems.stream().filter(kept::contains).toList());
+            return new Summaries(areas, problems.stream().filter(kept::contains).toList(), lostHosts);
         }
     }
 
@@ -107,13 +114,14 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
 
     @Override
     public SiteStatus read() {
-        Optional<List<HostRow>> hosts = Optional.ofNullable(pairing).map(Pairing::hosts);
         Optional<ClusterView> cluster = Optional.ofNullable(clusters).map(Clusters::view);
         Optional<RolloutView> rollout =
                 Optional.ofNullable(updates).flatMap(current -> current.view().rollout());
         boolean updating = rollout.filter(PlannedChanges::isRunning).isPresent();
         GroupView view = group.view();
         Optional<Summaries> ofVoter = view.voter() ? Optional.of(local()) : askVoter(view);
+        Set<HostId> lost = ofVoter.map(Summaries::lostHosts).orElse(Set.of());
+        Optional<List<HostRow>> hosts = Optional.ofNullable(pairing).map(table -> withLost(table.hosts(), lost));
         Optional<ClusterView.Details> details = cluster.flatMap(ClusterView::cluster);
         // Only a leader can give up on a host that does not return, so nothing counts as planned without one.
         PlannedChanges planned = ofVoter.isPresent() && view.quorumLost().isEmpty()
@@ -139,6 +147,13 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
         return SiteStatus.of(areas, incidents);
     }
 
+    /** A module reports the effects of a lost host some seconds before the table of hosts shows their cause. */
+    private static List<HostRow> withLost(List<HostRow> hosts, Set<HostId> lost) {
+        return hosts.stream()
+                .map(host -> lost.contains(host.id()) && !host.self() ? host.withHealth(UNREACHABLE) : host)
+                .toList();
+    }
+
     private Set<HostId> rebootingHosts() {
         return restarts.stream()
                 .flatMap(module -> module.restartingHosts().stream())
@@ -156,22 +171,20 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
     }
 
     private Summaries local() {
-        List<AreaSummary> areas = problems.checks().stream()
-                .flatMap(check -> summarise(check).stream())
-                .toList();
-        return new Summaries(areas, problems.problems());
-    }
-
-    private static Optional<AreaSummary> summarise(SiteCheck check) {
-        try {
-            return check.summary();
-        } catch (RuntimeException | LinkageError e) {
-            LOG.warn(
-                    "The site check {} failed, so its area is unknown",
-                    check.getClass().getName(),
-                    e);
-            return Optional.empty();
+        List<AreaSummary> areas = new ArrayList<>();
+        Set<HostId> lost = new HashSet<>();
+        for (SiteCheck check : problems.checks()) {
+            try {
+                check.summary().ifPresent(areas::add);
+                lost.addAll(Set.copyOf(check.lostHosts()));
+            } catch (RuntimeException | LinkageError e) {
+                LOG.warn(
+                        "The site check {} failed, so the site's status is incomplete",
+                        check.getClass().getName(),
+                        e);
+            }
         }
+        return new Summaries(areas, problems.problems(), lost);
     }
 
     private Optional<Summaries> askVoter(GroupView view) {

@@ -79,6 +79,18 @@ class IncidentsTest {
     }
 
     @Test
+    void theEffectsOfAHostThatHasJustReturnedStayWithTheDriversFinding() {
+        Finding node = kubernetes(LOST_HOST.reason("beta is unreachable", ""), false);
+
+        assertThat(incidents(HEALTHY, SHOP_DOWN, node, VOLUME_LOST))
+                .singleElement()
+                .satisfies(incident -> {
+                    assertThat(incident.effects()).containsExactly("The shop is down", "The volume is lost");
+                    assertThat(incident.outage()).isTrue();
+                });
+    }
+
+    @Test
     void unknownStatesBelongToWhateverStoppedKubernetes() {
         Finding damaged = kubernetes(new Reason("etcd is damaged", ""), true);
         Finding noQuorum = kubernetes(LOST_HOST.reason("The API is unavailable", ""), true);

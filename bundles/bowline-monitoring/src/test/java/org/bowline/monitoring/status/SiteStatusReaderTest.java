@@ -29,7 +29,9 @@ import org.bowline.monitoring.shell.StatusCommand;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.AreaSummary.Area;
 import org.bowline.spi.monitoring.AreaSummary.State;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.spi.monitoring.SiteCheck;
+import org.bowline.spi.monitoring.SiteStatus;
 import org.bowline.testkit.CommandRunner;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.LoopbackNetwork;
@@ -145,6 +147,37 @@ class SiteStatusReaderTest {
     }
 
     @Test
+    void aHostThatAModuleHasFoundToBeLostIsUnreachableBeforeTheTableOfHostsShowsIt() {
+        Reason reason = SharedCause.LOST_HOST.reason("It is down", "");
+        List<SiteCheck> checks = new ArrayList<>(leader.problems.checks());
+        checks.add(new SiteCheck() {
+            @Override
+            public List<Finding> problems() {
+                return List.of(
+                        new Finding("application/shop", reason, "/applications", true),
+                        new Finding("volume/db", reason, "/volumes", false));
+            }
+
+            @Override
+            public Set<HostId> lostHosts() {
+                return Set.of(HOST.id());
+            }
+        });
+        TestSiteProblems.run(leader.problems, checks);
+
+        for (Machine machine : List.of(leader, follower)) {
+            SiteStatus status = machine.reader.read();
+            assertThat(status.incidents())
+                    .extracting(SiteStatus.Incident::title)
+                    .containsExactly(HOST.name() + " is unreachable");
+            assertThat(status.areas())
+                    .filteredOn(area -> area.area() == Area.HOSTS)
+                    .extracting(AreaSummary::state)
+                    .containsExactly(State.DOWN);
+        }
+    }
+
+    @Test
     void aRestartIsPlannedOnlyWhileALeaderCanGiveUpOnIt() {
         HostRow down = TestRows.withHealth(HOST, "unreachable", "");
         follower.reader.pairing = TestServices.proxy(Pairing.class, (self, method, arguments) -> List.of(down));
@@ -178,7 +211,7 @@ class SiteStatusReaderTest {
             findings.add(new SiteCheck.Finding("volume/" + number, reason, "/volumes", number == 1000));
         }
 
-        assertThat(new SiteStatusReader.Summaries(List.of(), findings)
+        assertThat(new SiteStatusReader.Summaries(List.of(), findings, Set.of())
                         .shortened()
                         .problems())
                 .hasSize(300)

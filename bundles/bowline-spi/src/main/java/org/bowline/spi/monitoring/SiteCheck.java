@@ -3,8 +3,10 @@ package org.bowline.spi.monitoring;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.UntrustedText;
+import org.bowline.api.identity.HostId;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -32,6 +34,16 @@ public interface SiteCheck {
      */
     default Optional<AreaSummary> summary() {
         return Optional.empty();
+    }
+
+    /**
+     * Returns the hosts that this module has found to be down, for example with a probe. The site's status counts them
+     * as unreachable without waiting for presence to time out. Called like {@link #summary}.
+     *
+     * @since 2.3
+     */
+    default Set<HostId> lostHosts() {
+        return Set.of();
     }
 
     /**

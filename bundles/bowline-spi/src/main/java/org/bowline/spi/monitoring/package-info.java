@@ -1,6 +1,6 @@
 /** The extension points for site-wide health checks and support bundles. */
 @NullMarked
-@Version("2.2.0")
+@Version("2.3.0")
 package org.bowline.spi.monitoring;
 
 import org.jspecify.annotations.NullMarked;
