@@ -3,6 +3,7 @@ package org.bowline.base.yaml;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -17,6 +18,10 @@ public final class YamlDocuments {
     public static final int MAX_DEPTH = 200;
 
     private static final int MAX_DOCUMENT = 4 << 20; // characters; etcd stores objects of up to 1.5 MiB
+
+    /** Matches what SnakeYAML quotes from the text in a problem. The group is the words before that. */
+    private static final Pattern QUOTED_TEXT = Pattern.compile(
+            "(tag handle|character|undefined alias|tag is not allowed|hexadecimal numbers).*", Pattern.DOTALL);
 
     /** Receives one document at a time, on the parsing thread. */
     @FunctionalInterface
@@ -51,7 +56,7 @@ public final class YamlDocuments {
         } catch (MarkedYAMLException e) { // omit the cause: it quotes the text, which may contain secrets
             int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine();
             throw new YamlException(
-                    line, "invalid YAML: " + e.getProblem().replaceFirst("(tag handle|character).*", "$1"));
+                    line, "invalid YAML: " + QUOTED_TEXT.matcher(e.getProblem()).replaceFirst("$1"));
         } catch (YAMLException e) {
             throw new YamlException(0, "invalid YAML: " + e.getMessage());
         }
