@@ -56,7 +56,7 @@ function InstallDialog({ page, source, application }: DeployProps & { source: Pa
   const uploads = [source, ...others];
   // A later upload must not take the place of a package with the same version.
   const [packageId, setPackageId] = useState(sharesVersion(source, uploads) ? '' : source.id);
-  const [name, setName] = useState(application?.name ?? source.name);
+  const [name, setName] = useState(application?.name ?? source.name.toLowerCase());
   const [namespace, setNamespace] = useState(application?.namespace ?? '');
   const unselected = packageId ? null : `Several packages have the version ${source.version}. Select one.`;
   return (

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,7 +95,7 @@ public final class Applications {
 
     public Proposal install(DeployRequest request, Actor actor) throws IOException {
         ChartPackage source = packages.find(request.source());
-        String name = request.name().orElse(source.name());
+        String name = request.name().orElse(source.name().toLowerCase(Locale.ROOT));
         ReleaseName release;
         try {
             release = new ReleaseName(request.namespace().orElse(name.replace('.', '-')), name);

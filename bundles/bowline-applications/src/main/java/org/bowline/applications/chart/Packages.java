@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
@@ -92,11 +94,9 @@ public final class Packages {
      */
     public ChartPackage find(String source) throws RefusedException {
         List<ChartPackage> all = all();
-        ChartPackage found = all.stream()
-                .filter(one -> source.startsWith(Digest.PREFIX)
-                        ? source.equals(one.id().value())
-                        : List.of(one.name(), one.name() + ":" + one.version()).contains(source))
-                .findFirst()
+        // The registry, and so the hint after an upload, has the name in lower case.
+        ChartPackage found = firstMatch(all, source, ChartPackage::name)
+                .or(() -> firstMatch(all, source, one -> one.name().toLowerCase(Locale.ROOT)))
                 .orElseThrow(() -> new RefusedException(
                         Refusal.NOT_FOUND,
                         "This host has no package " + DisplayName.sanitise(source, MAX_TEXT)
@@ -108,6 +108,16 @@ public final class Packages {
             throw ambiguous(found, candidates);
         }
         return found;
+    }
+
+    private static Optional<ChartPackage> firstMatch(
+            List<ChartPackage> all, String source, Function<ChartPackage, String> name) {
+        return all.stream()
+                .filter(one -> source.startsWith(Digest.PREFIX)
+                        ? source.equals(one.id().value())
+                        : List.of(name.apply(one), name.apply(one) + ":" + one.version())
+                                .contains(source))
+                .findFirst();
     }
 
     /**

@@ -82,6 +82,17 @@ class PackagesTest {
     }
 
     @Test
+    void aNameWithCapitalsIsAlsoFoundInLowerCaseUnlessAnotherChartHasExactlyThatName() throws Exception {
+        upload(chart("EdgeX", "first"));
+        assertThat(packages.find("edgex:1.0.0").name()).isEqualTo("EdgeX");
+
+        upload(chart("edgex", "second"));
+        upload(chart("EDGEX", "third"));
+        assertThat(packages.find("edgex").name()).isEqualTo("edgex");
+        assertThat(packages.find("EdgeX").name()).isEqualTo("EdgeX");
+    }
+
+    @Test
     void aTrustedSignerIsNamed() throws Exception {
         Digest chart = chart("shop", "original");
         upload(chart, application(manifest(chart), manifest(chart), acme));
