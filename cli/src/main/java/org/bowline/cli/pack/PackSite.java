@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.applications.values.Values;
@@ -50,6 +51,8 @@ final class PackSite {
             Example:
               bowline pack site.yaml --have aurora.receipt --key acme.key
             """;
+
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@:\\s]*+:[^/@\\s]++@");
 
     private final PackOptions options;
     private final PrintStream log;
@@ -159,7 +162,9 @@ final class PackSite {
                     !values.isEmpty() || !file.json().at(pointer).asText("").isEmpty(); // a variable can be empty
             boolean fromSecret = setting.secrets().containsKey(field);
             Optional<Boolean> secret = schema.isSecret(setting.pid(), field);
-            if (isSet && secret.orElse(fromSecret) != fromSecret) {
+            if (!fromSecret && values.stream().anyMatch(URL_WITH_PASSWORD.asPredicate())) {
+                file.report(new SiteFileException(pointer, "the site would show the password in this URL"));
+            } else if (isSet && secret.orElse(fromSecret) != fromSecret) {
                 file.report(new SiteFileException(
                         pointer,
                         fromSecret ? "the site would show this value" : "its variable must have the type secret"));
