@@ -180,7 +180,8 @@ public enum Refusal implements RefusalType {
             400,
             2,
             "The image archive is not valid",
-            "Save the images again, for example with podman save --format oci-archive, and upload that file."),
+            "If the file is from bowline pack, copy it again. Otherwise, save the images again, for example with"
+                    + " podman save --format oci-archive, and upload that file."),
     KUBERNETES_BUNDLE_INVALID(
             400,
             2,

@@ -12,8 +12,8 @@ public final class SiteRefusals {
     public static final RefusalType VARIABLE = RefusalType.of(
             "site-variable-invalid",
             400,
-            "A variable has no valid value",
-            "Enter the value. In a script, use --set NAME=VALUE, or --values for a secret.");
+            "A variable is missing, unknown or not valid",
+            "Enter a valid value for each of the package's variables. In a script, use --set NAME=VALUE, or --values for a secret.");
     public static final RefusalType OLDER = RefusalType.of(
             "site-package-older",
             409,
