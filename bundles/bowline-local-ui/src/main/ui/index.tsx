@@ -24,7 +24,6 @@ function App() {
   const { phase, host, loaded } = state;
   const path = usePath();
   const { title, content } = route(state, path);
-  useEffect(() => void begin(), []);
   useEffect(() => {
     document.title = `${phase === 'ready' ? title : 'Sign in'} · ${host?.name ?? 'Bowline'}`;
   }, [phase, title, host]);
@@ -51,3 +50,4 @@ function route(state: State, path: string) {
 follow();
 register('core', 'org.bowline.local.ui', CORE);
 render(<App />, document.getElementById('app')!);
+void begin(); // an effect would wait for the first frame
