@@ -165,12 +165,15 @@ public final class VolumeMonitor implements SiteCheck, MetricSource {
 
     /**
      * Reports one unrecorded volume for each host, because a hostile host can invent any number. The volumes that need
-     * a site backup share one finding.
+     * a site backup share one finding. Those that a job is changing come last, because an incident has only one button.
      */
     static List<Finding> findings(List<VolumeStatus> volumes) {
         Map<String, Finding> findings = new LinkedHashMap<>();
         List<VolumeStatus> needingBackup = new ArrayList<>();
-        for (VolumeStatus volume : volumes) {
+        List<VolumeStatus> idleFirst = volumes.stream()
+                .sorted(Comparator.comparing(volume -> !volume.activity().isEmpty()))
+                .toList();
+        for (VolumeStatus volume : idleFirst) {
             String key = volume.state() == State.UNRECORDED
                     ? "unrecorded-volume/" + volume.hostName()
                     : "volume/" + volume.claim();
