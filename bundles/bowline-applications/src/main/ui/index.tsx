@@ -98,8 +98,9 @@ function Requested({ page, wanted }: { page: Context; wanted: string }) {
   useEffect(() => {
     if (!loaded || !source || page.blocked) return;
     const installed = page.applications.filter((one) => one.chart === source.name && isInstalled(one));
-    const namesake = page.applications.find((one) => one.name === source.name && !isInstalled(one));
-    const application = installed.find((one) => one.name === source.name) ?? installed[0] ?? namesake;
+    const defaultName = source.name.toLowerCase();
+    const namesake = page.applications.find((one) => one.name === defaultName && !isInstalled(one));
+    const application = installed.find((one) => one.name === defaultName) ?? installed[0] ?? namesake;
     leave();
     page.open(<DeployDialog page={page} source={source} application={application} />);
   }, [loaded, source?.id, page.blocked]);
