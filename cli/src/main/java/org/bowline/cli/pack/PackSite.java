@@ -52,7 +52,8 @@ final class PackSite {
               bowline pack site.yaml --have aurora.receipt --key acme.key
             """;
 
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@:\\s]*+:[^/@\\s]++@");
+    /** A password can contain a slash, unless it then looks like a port with a path. */
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@:\\s]*+:(?!\\d++/)[^@\\s]++@");
 
     private final PackOptions options;
     private final PrintStream log;

@@ -45,7 +45,7 @@ class PackSiteTest {
             line 4: releases.0                             | releases:\\n  - missing.release
             line 4: settings.bowline.alerts.token          | settings:\\n  bowline.alerts: {token: hunter2}
             line 4: settings.bowline.alerts.token          | variables: {t: {default: ''}}\\nsettings: {bowline.alerts: {token: '${t}'}}
-            line 4: settings.bowline.proxy.http            | settings:\\n  bowline.proxy: {http: 'http://me:hunter2@proxy'}
+            line 4: settings.bowline.proxy.http            | settings:\\n  bowline.proxy: {http: 'http://me:hunter2/x@proxy'}
             line 3: backup.host: the variable              | backup: {host: '${typo}'}
             line 3                                         | version: 3
             """)
