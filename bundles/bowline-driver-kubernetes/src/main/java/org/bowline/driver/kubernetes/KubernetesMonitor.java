@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
@@ -23,6 +25,7 @@ import org.bowline.driver.kubernetes.status.KubernetesStatus;
 import org.bowline.driver.kubernetes.status.StatusRules;
 import org.bowline.spi.metrics.MetricSource;
 import org.bowline.spi.metrics.Metrics;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.monitoring.SiteCheck.Finding;
 import org.bowline.spi.monitoring.SupportSource;
@@ -63,7 +66,11 @@ public final class KubernetesMonitor implements SiteCheck, MetricSource, Support
         try {
             return StatusRules.siteProblem(driver.active().hosts()).stream().toList();
         } catch (RefusedException e) {
-            return List.of(new Finding("kubernetes", e.reason(), "/cluster", true));
+            // Kubernetes keeps running while its driver is updated, so its state is only unknown.
+            Reason reason = e.reason().is(Refusal.STARTING)
+                    ? SharedCause.NO_KUBERNETES.reason(e.detail(), e.reason().fix())
+                    : e.reason();
+            return List.of(new Finding("kubernetes", reason, "/cluster", true));
         }
     }
 

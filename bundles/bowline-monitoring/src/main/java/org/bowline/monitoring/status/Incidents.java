@@ -54,7 +54,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
             return Optional.empty();
         }
         List<Finding> effects = take(rest, this::followsFromLostHost);
-        if (!unreachable.stream().allMatch(host -> planned.restarting().contains(host.id()))) {
+        if (!unreachable.stream().allMatch(this::isRestarting)) {
             return Optional.of(lostHosts(unreachable, effects));
         }
         List<Finding> outages = effects.stream().filter(Finding::outage).toList();
@@ -70,6 +70,10 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
                 "/activity",
                 "Show the progress",
                 true));
+    }
+
+    private boolean isRestarting(HostRow host) {
+        return planned.restarting().contains(host.id());
     }
 
     /** Takes what a node causes while it is starting. That is an incident only if something is down. */
@@ -112,7 +116,8 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
 
     /** Takes the driver's finding with its effects, and drops it if it only describes a planned change. */
     private Optional<Incident> kubernetes(List<Finding> rest) {
-        Optional<Finding> found = take(rest, Incidents::isKubernetes).stream().findFirst();
+        Optional<Finding> found = take(rest, one -> isKubernetes(one) && !needsKubernetes(one)).stream()
+                .findFirst();
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -120,10 +125,12 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         if (!cause.outage() && !cause.alert() && planned.explainsTheNodes()) {
             return Optional.empty();
         }
-        if (SharedCause.LOST_HOST.explains(cause.reason())) { // the host has returned since the checks last ran
-            List<Finding> effects = take(rest, effect -> needsKubernetes(effect) || followsFromLostHost(effect));
+        if (SharedCause.LOST_HOST.explains(cause.reason())) { // the host has just returned, or was unlinked as stolen
+            List<Finding> effects = take(rest, this::followsFromLostHost);
+            Finding button = repairAmong(effects).orElse(cause);
             boolean outage = cause.outage() || effects.stream().anyMatch(Finding::outage);
-            return Optional.of(incident(new Finding(KUBERNETES, cause.reason(), cause.page(), outage), effects));
+            return Optional.of(incident(
+                    new Finding(KUBERNETES, cause.reason(), button.page(), outage, outage, button.action()), effects));
         }
         if (cause.outage()) {
             String text = cause.reason().detail();
@@ -197,18 +204,28 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
                 .toList();
     }
 
-    private Incident lostHosts(List<HostRow> lost, List<Finding> effects) {
+    private static Optional<Finding> repairAmong(List<Finding> effects) {
+        return effects.stream().filter(effect -> !effect.action().isEmpty()).findFirst();
+    }
+
+    /**
+     * Offers no repair during a planned restart, because it could replace the data of a host that is about to return.
+     */
+    private Incident lostHosts(List<HostRow> unreachable, List<Finding> effects) {
+        List<HostRow> restarting =
+                unreachable.stream().filter(this::isRestarting).toList();
+        List<HostRow> lost =
+                unreachable.stream().filter(host -> !isRestarting(host)).toList();
         boolean inCluster = lost.stream().anyMatch(host -> host.role().isPresent());
-        Optional<Finding> repair =
-                effects.stream().filter(effect -> !effect.action().isEmpty()).findFirst();
+        Optional<Finding> repair = restarting.isEmpty() ? repairAmong(effects) : Optional.empty();
         String ifLost = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
         List<Finding> shown = effects.stream()
-                .filter(effect -> lost.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
+                .filter(effect -> unreachable.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
                 .toList();
         return new Incident(
                 LOST_HOSTS,
                 subjectOf(lost, "is", "are") + " unreachable",
-                "",
+                restarting.isEmpty() ? "" : subjectOf(restarting, "is", "are") + " restarting as planned",
                 summarise(shown),
                 "Check the power, the network and the agent. If a host is lost for good, " + ifLost + ".",
                 repair.map(Finding::page).orElse(inCluster ? "/cluster" : "/hosts"),

@@ -79,13 +79,14 @@ class IncidentsTest {
     }
 
     @Test
-    void theEffectsOfAHostThatHasJustReturnedStayWithTheDriversFinding() {
+    void theEffectsOfAHostThatOnlyTheDriverMissesStayWithItsFinding() {
         Finding node = kubernetes(LOST_HOST.reason("beta is unreachable", ""), false);
 
         assertThat(incidents(HEALTHY, SHOP_DOWN, node, VOLUME_LOST))
                 .singleElement()
                 .satisfies(incident -> {
                     assertThat(incident.effects()).containsExactly("The shop is down", "The volume is lost");
+                    assertThat(incident.action()).isEqualTo("Restore");
                     assertThat(incident.outage()).isTrue();
                 });
     }
@@ -162,6 +163,30 @@ class IncidentsTest {
         assertThat(incidents(LOST, reboot, SHOP_DOWN, VOLUME_LOST))
                 .extracting(Incident::title, Incident::effects, Incident::page)
                 .containsExactly(tuple("beta is restarting", List.of("The shop is down"), "/activity"));
+    }
+
+    @Test
+    void anotherLostHostDoesNotMakeAPlannedRestartOfferARestore() {
+        HostRow alpha =
+                CommandRunner.pairingWith(FakeClusters.ALPHA, "alpha").hosts().get(0);
+        List<HostRow> hosts = List.of(TestRows.withHealth(alpha, "unreachable", ""), LOST);
+        PlannedChanges reboot = new PlannedChanges(Set.of(LOST.id()), false, List.of());
+
+        assertThat(new Incidents(hosts, reboot, Optional.empty(), List.of(VOLUME_LOST)).list())
+                .extracting(Incident::title, Incident::detail, Incident::page)
+                .containsExactly(tuple("alpha is unreachable", "beta is restarting as planned", "/hosts"));
+    }
+
+    @Test
+    void aDriverThatHasNotStartedYetIsAnIncidentUnlessItsHostIsBeingUpdated() {
+        ClusterView.Node node = node(HEALTHY.id(), "beta", ClusterView.NodeState.RUNNING);
+        PlannedChanges update = new PlannedChanges(Set.of(HEALTHY.id()), false, List.of(node));
+        Finding starting = kubernetes(NO_KUBERNETES.reason("The driver is starting", ""), true);
+
+        assertThat(incidents(HEALTHY, update, starting, SHOP_UNKNOWN)).isEmpty();
+        assertThat(incidents(HEALTHY, nodes(node), starting, SHOP_UNKNOWN))
+                .extracting(Incident::outage)
+                .containsExactly(true);
     }
 
     @Test
