@@ -52,8 +52,7 @@ final class PackSite {
               bowline pack site.yaml --have aurora.receipt --key acme.key
             """;
 
-    /** A password can contain a slash, unless it then looks like a port with a path. */
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@:\\s]*+:(?!\\d++/)[^@\\s]++@");
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\s]*+:[^/?#@\\s]*+@");
 
     private final PackOptions options;
     private final PrintStream log;
@@ -136,6 +135,7 @@ final class PackSite {
         List<SiteDefinition> resolved = new ArrayList<>();
         file.check("", () -> {
             SiteTemplate template = new SiteTemplate(file.json());
+            template.variables().forEach(this::checkDefault);
             resolved.add(template.resolve(
                     template.variables().stream().collect(Collectors.toMap(Variable::name, Variable::sample))));
         });
@@ -153,6 +153,13 @@ final class PackSite {
                         "/applications/" + i + "/values",
                         () -> entry.set("values", file.include(input(entry.path("values")))));
             }
+        }
+    }
+
+    private void checkDefault(Variable variable) {
+        if (variable.defaultValue().filter(URL_WITH_PASSWORD.asPredicate()).isPresent()) {
+            file.report(new SiteFileException(
+                    Pointers.child("/variables", variable.name()) + "/default", "a password must not be in the file"));
         }
     }
 

@@ -27,6 +27,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /** A site file on the local disk, which can report a problem with its line. Not thread-safe. */
 final class SiteDocument {
@@ -77,6 +78,9 @@ final class SiteDocument {
     }
 
     private static void index(String pointer, Node node, Map<String, Integer> lines) {
+        if (!node.getTag().startsWith(Tag.PREFIX)) { // it would be dropped, and could be the whole value
+            throw new YamlException(node, "a value that starts with ! must be in quotes");
+        }
         if (node instanceof MappingNode mapping) {
             for (NodeTuple entry : mapping.getValue()) {
                 String key = ((ScalarNode) entry.getKeyNode()).getValue();

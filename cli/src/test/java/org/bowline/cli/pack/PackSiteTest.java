@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers site files and receipts without charts. {@code SitePackageLongIT} uses Helm and a Kubernetes bundle. */
 class PackSiteTest {
@@ -46,6 +47,9 @@ class PackSiteTest {
             line 4: settings.bowline.alerts.token          | settings:\\n  bowline.alerts: {token: hunter2}
             line 4: settings.bowline.alerts.token          | variables: {t: {default: ''}}\\nsettings: {bowline.alerts: {token: '${t}'}}
             line 4: settings.bowline.proxy.http            | settings:\\n  bowline.proxy: {http: 'http://me:hunter2/x@proxy'}
+            line 4: settings.bowline.alerts.webhook        | settings:\\n  bowline.alerts: {webhook: 'https://me@a.example:hunter2@b'}
+            line 3: variables.u.default                    | variables: {u: {default: 'a://:hunter2@b', example: b}}\\nbackup: {host: '${u}'}
+            line 5: a value that starts with !             | settings:\\n  bowline.proxy:\\n    password: !hunter2
             line 3: backup.host: the variable              | backup: {host: '${typo}'}
             line 3                                         | version: 3
             """)
@@ -54,6 +58,14 @@ class PackSiteTest {
 
         assertThat(log.toString(UTF_8)).contains(expected).doesNotContain("hunter2");
         assertThat(directory.toFile().list()).containsExactly("site.yaml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https://[fd00::1]:8443/hook/a@b", "https://a.example:8443?to=ops@b.example"})
+    void aUrlWithAPortAndAnAtSignHasNoPassword(String url) throws IOException {
+        assertThat(pack("settings: {bowline.alerts: {webhook: '" + url + "'}}", ""))
+                .as("%s", log)
+                .isZero();
     }
 
     @Test

@@ -21,7 +21,8 @@ public final class YamlDocuments {
 
     /** Matches what SnakeYAML quotes from the text in a problem. The group is the words before that. */
     private static final Pattern QUOTED_TEXT = Pattern.compile(
-            "(tag handle|character|undefined alias|tag is not allowed|hexadecimal numbers).*", Pattern.DOTALL);
+            "(tag handle|character|undefined alias|tag is not allowed|hexadecimal numbers|indicators).*",
+            Pattern.DOTALL);
 
     /** Receives one document at a time, on the parsing thread. */
     @FunctionalInterface

@@ -19,7 +19,7 @@ class YamlDocumentsTest {
             assertThatExceptionOfType(YamlException.class)
                     .isThrownBy(() -> YamlDocuments.forEach(yaml, budget, root -> {}))
                     .withMessageStartingWith("line 2: invalid YAML")
-                    .withMessageNotContaining("hunter2");
+                    .withMessageNotContainingAny("hunter2", "h(104)");
         }
     }
 }
