@@ -388,6 +388,9 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
         if (newestWithCopies(1).isEmpty()) {
             return "Bring the host back.";
         }
-        return "Bring the host back, or restore the volume on another node with volume:restore " + claim + ".";
+        return cluster.isRebooting(volume.source().host())
+                ? "Check the reboot on the Activity page. If the host does not return, run volume:restore " + claim
+                        + "."
+                : "Bring the host back, or restore the volume on another node with volume:restore " + claim + ".";
     }
 }

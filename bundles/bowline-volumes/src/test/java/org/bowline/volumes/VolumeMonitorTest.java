@@ -30,4 +30,14 @@ class VolumeMonitorTest {
                 .extracting(Finding::page)
                 .containsExactly("/volumes?claim=wiki%2Fdata&restore", "/volumes?claim=shop%2Fdata");
     }
+
+    @Test
+    void theVolumeOfARebootingHostShouldBeRestoredOnlyIfTheHostDoesNotReturn() {
+        cluster.add(SCHEDULED, 1, A, B, C);
+        cluster.lost.add(A);
+        cluster.rebooting.add(A);
+        VolumeStatus shop = new Protection(cluster.view(), cluster.volumes.get(0), "", NOW).status(null);
+
+        assertThat(shop.problem().orElseThrow().fix()).startsWith("Check the reboot");
+    }
 }

@@ -10,6 +10,7 @@ import org.bowline.applications.status.Cause.Rank;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClaimRefs;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.volumes.api.Volumes;
 import org.bowline.volumes.api.Volumes.Volume;
 
@@ -44,6 +45,21 @@ record ClusterSnapshot(
                 .findFirst()
                 .or(() -> unprovisioned(pod))
                 .or(() -> own);
+    }
+
+    /**
+     * Returns the reboot that keeps the pods of some volumes from running. While the host is down, it counts as lost.
+     */
+    Optional<Cause> reboot(List<Volume> own) {
+        return nodes.stream()
+                .filter(node -> node.maintenance() && !node.lost())
+                .filter(node -> own.stream().anyMatch(volume -> volume.host().equals(node.host())))
+                .findFirst()
+                .map(node -> new Cause(
+                        Rank.HOST,
+                        node.hostName() + " is drained for a reboot, and the application's data is on that host",
+                        "Check the reboot on the Activity page. The pods start when it has finished.",
+                        SharedCause.NODE_NOT_READY));
     }
 
     private Optional<Cause> unprovisioned(PodState pod) {

@@ -29,6 +29,7 @@ import org.bowline.driver.kubernetes.api.KubernetesAccess.NetworkProblem;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.driver.kubernetes.api.Traefik;
 import org.bowline.kubernetes.client.api.ClaimRefs;
+import org.bowline.volumes.api.Volumes.Volume;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +83,10 @@ record StatusBuilder(
         List<Assessment> assessments = assess(pods);
         List<Workload> workloads =
                 assessments.stream().map(Assessment::workload).toList();
-        Stream<Cause> ofWorkloads = assessments.stream().flatMap(one -> one.causes().stream());
+        boolean lacksPods = workloads.stream().anyMatch(one -> one.ready() < one.desired());
+        Stream<Cause> ofWorkloads = Stream.concat(
+                lacksPods ? cluster.reboot(ownVolumes()).stream() : Stream.empty(),
+                assessments.stream().flatMap(one -> one.causes().stream()));
         List<PublishedIngress> ingresses = PublishedIngress.of(current.rendered(), cluster.objects());
         Stream<Cause> ofServices = Stream.concat(
                 services.stream().flatMap(one -> one.problem().stream()),
@@ -340,8 +344,12 @@ record StatusBuilder(
                 .toList();
     }
 
+    private List<Volume> ownVolumes() {
+        return application.withClaims(current.rendered().claims().keySet()).volumes(cluster.volumes());
+    }
+
     private List<ApplicationStatus.Volume> volumes() {
-        return application.withClaims(current.rendered().claims().keySet()).volumes(cluster.volumes()).stream()
+        return ownVolumes().stream()
                 .map(volume -> new ApplicationStatus.Volume(
                         volume.claim().substring(0, volume.claim().indexOf('/')),
                         volume.claimName(),

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.Reason;
 import org.bowline.api.settings.Settings;
@@ -36,6 +37,7 @@ import org.bowline.applications.state.Application;
 import org.bowline.applications.state.Task;
 import org.bowline.driver.kubernetes.api.KubernetesAccess.Node;
 import org.bowline.kubernetes.client.api.ClusterState;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +124,16 @@ class StatusBuilderTest {
         assertThat(status().pods())
                 .extracting(ApplicationStatus.Pod::status)
                 .containsExactly("Unknown", "Running", "Unknown");
+    }
+
+    @Test
+    void aRebootOfTheHostWithTheDataIsTheFirstCause() {
+        nodes.set(0, new Node("b", HOST, "b", "192.0.2.2", false, true, true, true, Optional.empty()));
+        Revision chart = revision(DATABASE, "{kind: PersistentVolumeClaim, metadata: {name: data-db}}");
+        assertThat(status(chart, chart).problems()).first().matches(SharedCause.NODE_NOT_READY::explains);
+
+        databasePod("a", READY);
+        assertThat(status(chart, chart).problems()).isEmpty();
     }
 
     @Test

@@ -126,6 +126,11 @@ public record ClusterVolumes(
                 || nodes.stream().anyMatch(node -> node.host().equals(host) && node.lost());
     }
 
+    /** Returns whether a host's node has been drained for a reboot. */
+    public boolean isRebooting(HostId host) {
+        return nodes.stream().anyMatch(node -> node.host().equals(host) && node.maintenance());
+    }
+
     /** Returns whether a host is lost, or is no longer in the cluster. */
     public boolean isGone(HostId host) {
         return nodes.stream().noneMatch(node -> node.host().equals(host) && !node.lost());

@@ -106,8 +106,7 @@ record Schedule(ClusterVolumes cluster, Instant now) {
         return cluster.volumes().all().stream()
                 .map(volume -> volume.source().host())
                 .filter(host -> cluster.isGone(host) && !cluster.copies().isReachable(host))
-                .filter(host ->
-                        cluster.nodes().stream().noneMatch(node -> node.host().equals(host) && node.maintenance()))
+                .filter(host -> !cluster.isRebooting(host))
                 .collect(Collectors.toSet());
     }
 
