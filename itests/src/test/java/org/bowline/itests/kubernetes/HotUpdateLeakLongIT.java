@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
 import org.bowline.itests.release.Releases;
@@ -49,11 +52,34 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
                 agent -> agent.withJvmOption("-XX:SoftRefLRUPolicyMSPerMB=0")
                         .withTimer("canary", Duration.ofSeconds(1))
                         .withTimer("watch", Duration.ofSeconds(2)));
+        site.createClusterWithGuestbook();
+    }
+
+    @Test
+    void aHealthyUpdateIsNoIncident() throws Exception {
+        eventually(() -> assertThat(incidents()).isEmpty());
+        FutureTask<Void> updates = new FutureTask<>(() -> {
+            update(2);
+            return null;
+        });
+        Set<String> seen = new TreeSet<>();
+
+        new Thread(updates, "updates").start();
+        Site.await("the updates have finished", Site.TIMEOUT.multipliedBy(2), () -> {
+            seen.addAll(incidents());
+            return updates.isDone();
+        });
+
+        updates.get();
+        assertThat(seen).isEmpty();
+    }
+
+    private List<String> incidents() throws IOException {
+        return rest().get("/site-status").path("incidents").findValuesAsText("title");
     }
 
     @Test
     void classLoadersAndThreadsDoNotAccumulate() throws Exception {
-        site.createClusterWithGuestbook();
         update(WARM_UP);
         Usage before = usage();
 

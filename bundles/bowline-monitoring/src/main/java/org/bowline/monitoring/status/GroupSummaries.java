@@ -24,7 +24,7 @@ final class GroupSummaries {
 
     /**
      * @param updating whether a rollout is running, during which the versions are expected to differ
-     * @param restarting the hosts that are expected to be unreachable
+     * @param restarting the hosts that are expected to be unreachable or starting
      */
     static AreaSummary hosts(List<HostRow> hosts, boolean updating, Set<HostId> restarting) {
         String figure = count(hosts.size(), "host");
@@ -43,7 +43,7 @@ final class GroupSummaries {
                 .max(Comparator.comparing(HostRow::self))
                 .map(HostRow::version)
                 .orElse("");
-        Predicate<HostRow> isRestarting = health("unreachable").and(host -> restarting.contains(host.id()));
+        Predicate<HostRow> isRestarting = health("healthy").negate().and(host -> restarting.contains(host.id()));
         Predicate<HostRow> shouldRun = isRestarting.negate();
         return List.of(
                 rule(shouldRun.and(health("unreachable")), State.DOWN, "%d unreachable", "No contact with "),

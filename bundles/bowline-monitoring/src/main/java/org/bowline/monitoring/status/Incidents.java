@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -35,8 +36,8 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
     List<Incident> list() {
         List<Incident> incidents = new ArrayList<>();
         List<Finding> rest = new ArrayList<>(findings);
-        unreachableHosts(rest).ifPresent(incidents::add);
-        startingNodes(rest).ifPresent(incidents::add);
+        lostHosts(rest).ifPresent(incidents::add);
+        startingHosts(rest).ifPresent(incidents::add);
         Optional<Incident> ofNodes = kubernetes(rest).or(this::failedNodes); // the driver knows more
         ofNodes.ifPresent(incidents::add);
         unreadableState(rest).ifPresent(incidents::add);
@@ -47,56 +48,74 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         return incidents;
     }
 
-    /** Takes the effects of unreachable hosts. A planned restart is an incident only if something is down. */
-    private Optional<Incident> unreachableHosts(List<Finding> rest) {
+    /**
+     * Takes the effects of the hosts that should be reachable. Offers no repair during a planned restart, because it
+     * could replace the data of a host that is about to return.
+     */
+    private Optional<Incident> lostHosts(List<Finding> rest) {
         List<HostRow> unreachable = hostsWith("unreachable");
-        if (unreachable.isEmpty()) {
+        List<HostRow> restarting =
+                unreachable.stream().filter(this::isRestarting).toList();
+        List<HostRow> lost =
+                unreachable.stream().filter(host -> !isRestarting(host)).toList();
+        if (lost.isEmpty()) {
             return Optional.empty();
         }
-        List<Finding> effects = take(rest, this::followsFromLostHost);
-        if (!unreachable.stream().allMatch(this::isRestarting)) {
-            return Optional.of(lostHosts(unreachable, effects));
-        }
-        List<Finding> outages = effects.stream().filter(Finding::outage).toList();
-        if (outages.isEmpty()) {
-            return Optional.empty();
-        }
+        boolean inCluster = lost.stream().anyMatch(this::isNode);
+        boolean hasEffects = inCluster || restarting.isEmpty(); // otherwise they follow from the restart
+        List<Finding> effects = hasEffects ? take(rest, this::followsFromLostHost) : List.of();
+        Optional<Finding> repair = restarting.isEmpty() ? repairAmong(effects) : Optional.empty();
+        String ifLost = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
+        List<Finding> shown = effects.stream()
+                .filter(effect -> unreachable.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
+                .toList();
         return Optional.of(new Incident(
                 LOST_HOSTS,
-                subjectOf(unreachable, "is", "are") + " restarting",
-                "",
-                summarise(outages),
-                "The restart is planned. No action is needed unless it fails.",
-                "/activity",
-                "Show the progress",
-                true));
+                subjectOf(lost, "is", "are") + " unreachable",
+                restarting.isEmpty() ? "" : subjectOf(restarting, "is", "are") + " restarting as planned",
+                summarise(shown),
+                "Check the power, the network and the agent. If a host is lost for good, " + ifLost + ".",
+                repair.map(Finding::page).orElse(inCluster ? "/cluster" : "/hosts"),
+                repair.map(Finding::action).orElse(inCluster ? "Show the nodes" : "Show the hosts"),
+                effects.stream().anyMatch(Finding::outage)));
     }
 
     private boolean isRestarting(HostRow host) {
         return planned.restarting().contains(host.id());
     }
 
-    /** Takes what a node causes while it is starting. That is an incident only if something is down. */
-    private Optional<Incident> startingNodes(List<Finding> rest) {
+    private boolean isNode(HostRow host) {
+        return planned.nodes().stream().anyMatch(node -> node.host().equals(host.id()));
+    }
+
+    /** Takes what a planned restart or a starting node causes. That is an incident only if something is down. */
+    private Optional<Incident> startingHosts(List<Finding> rest) {
+        List<HostRow> down =
+                hostsWith("unreachable").stream().filter(this::isRestarting).toList();
         List<ClusterView.Node> starting = planned.starting();
-        if (starting.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Finding> outages = take(rest, this::followsFromStartingNode).stream()
-                .filter(Finding::outage)
-                .toList();
+        Predicate<Finding> follows = finding -> (!down.isEmpty() && followsFromLostHost(finding))
+                || (!starting.isEmpty() && followsFromStartingNode(finding));
+        List<Finding> outages =
+                take(rest, follows).stream().filter(Finding::outage).toList();
         if (outages.isEmpty()) {
             return Optional.empty();
         }
-        String names = names(starting.stream().map(ClusterView.Node::name).toList());
+        List<String> all = Stream.concat(
+                        down.stream().map(HostRow::name), starting.stream().map(ClusterView.Node::name))
+                .distinct()
+                .toList();
+        boolean asPlanned =
+                starting.stream().allMatch(node -> planned.restarting().contains(node.host()));
         return Optional.of(new Incident(
-                "starting-nodes",
-                names + (starting.size() == 1 ? " is starting" : " are starting"),
+                "starting-hosts",
+                names(all) + (all.size() == 1 ? " is " : " are ") + (asPlanned ? "restarting" : "starting"),
                 "",
                 summarise(outages),
-                "This can take a few minutes. No action is needed unless a node fails.",
-                "/cluster",
-                "Show the nodes",
+                asPlanned
+                        ? "The restart is planned. No action is needed unless it fails."
+                        : "This can take a few minutes. No action is needed unless a node fails.",
+                asPlanned ? "/activity" : "/cluster",
+                asPlanned ? "Show the progress" : "Show the nodes",
                 true));
     }
 
@@ -208,31 +227,6 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         return effects.stream().filter(effect -> !effect.action().isEmpty()).findFirst();
     }
 
-    /**
-     * Offers no repair during a planned restart, because it could replace the data of a host that is about to return.
-     */
-    private Incident lostHosts(List<HostRow> unreachable, List<Finding> effects) {
-        List<HostRow> restarting =
-                unreachable.stream().filter(this::isRestarting).toList();
-        List<HostRow> lost =
-                unreachable.stream().filter(host -> !isRestarting(host)).toList();
-        boolean inCluster = lost.stream().anyMatch(host -> host.role().isPresent());
-        Optional<Finding> repair = restarting.isEmpty() ? repairAmong(effects) : Optional.empty();
-        String ifLost = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
-        List<Finding> shown = effects.stream()
-                .filter(effect -> unreachable.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
-                .toList();
-        return new Incident(
-                LOST_HOSTS,
-                subjectOf(lost, "is", "are") + " unreachable",
-                restarting.isEmpty() ? "" : subjectOf(restarting, "is", "are") + " restarting as planned",
-                summarise(shown),
-                "Check the power, the network and the agent. If a host is lost for good, " + ifLost + ".",
-                repair.map(Finding::page).orElse(inCluster ? "/cluster" : "/hosts"),
-                repair.map(Finding::action).orElse(inCluster ? "Show the nodes" : "Show the hosts"),
-                effects.stream().anyMatch(Finding::outage));
-    }
-
     private String howToRemove(boolean inCluster) {
         if (!inCluster) {
             return "unlink it";
@@ -274,7 +268,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
     /** @param nodesReported whether another incident covers the problems of nodes, which also make hosts unhealthy */
     private Optional<Incident> unhealthyHosts(boolean nodesReported) {
         List<HostRow> unhealthy = hostsWith("unhealthy").stream()
-                .filter(host -> !(nodesReported && repeatsItsNode(host)))
+                .filter(host -> !isRestarting(host) && !(nodesReported && repeatsItsNode(host)))
                 .toList();
         String title = subjectOf(unhealthy, "needs", "need") + " attention";
         return unhealthy.stream().findFirst().map(first -> {

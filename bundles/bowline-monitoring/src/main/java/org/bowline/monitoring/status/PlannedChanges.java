@@ -1,5 +1,7 @@
 package org.bowline.monitoring.status;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +21,9 @@ import org.bowline.api.update.RolloutView;
  * @param nodes the nodes of the cluster; empty if there is none
  */
 record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<ClusterView.Node> nodes) {
+    /** Updated modules read the cluster's objects again, which took four seconds on a busy host. */
+    private static final Duration SETTLING = Duration.ofSeconds(20);
+
     private static final Set<NodeState> CHANGING = EnumSet.of(
             NodeState.WAITING, NodeState.JOINING, NodeState.UPGRADING, NodeState.ROTATING, NodeState.LEAVING);
     private static final Set<ClusterView.State> IN_PROGRESS = EnumSet.of(
@@ -36,21 +41,33 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
         return cluster.map(ClusterView.Details::nodes).orElse(List.of());
     }
 
-    /** A rollout marks a host as unreachable if its agent takes too long to restart, which ends the exemption. */
     static PlannedChanges of(
             Set<HostId> rebooting, Optional<RolloutView> rollout, Optional<ClusterView.Details> cluster) {
         Set<HostId> restarting = new HashSet<>(rebooting);
-        List<HostRollout> lanes = rollout.filter(PlannedChanges::isRunning)
-                .map(RolloutView::lanes)
-                .orElse(List.of());
-        for (HostRollout lane : lanes) {
-            if (lane.state() == HostRollout.State.STAGING || lane.state() == HostRollout.State.INSTALLING) {
-                restarting.add(lane.host());
-            }
-        }
+        rollout.ifPresent(one -> restarting.addAll(updating(one, nodesOf(cluster), Instant.now())));
         boolean changing =
                 cluster.filter(one -> IN_PROGRESS.contains(one.state())).isPresent();
         return new PlannedChanges(restarting, changing, nodesOf(cluster));
+    }
+
+    /**
+     * Returns the hosts that a rollout is updating, and the reachable nodes that it has just updated. A rollout marks a
+     * host as unreachable if its agent takes too long to restart, which ends the exemption.
+     */
+    static Set<HostId> updating(RolloutView rollout, List<ClusterView.Node> nodes, Instant now) {
+        Set<HostId> hosts = new HashSet<>();
+        for (HostRollout lane : rollout.lanes()) {
+            boolean installing =
+                    lane.state() == HostRollout.State.STAGING || lane.state() == HostRollout.State.INSTALLING;
+            boolean settling = lane.state() == HostRollout.State.DONE
+                    && Duration.between(lane.since(), now).abs().compareTo(SETTLING) < 0 // the clocks may differ
+                    && nodes.stream()
+                            .anyMatch(node -> node.host().equals(lane.host()) && node.state() != NodeState.AWAY);
+            if ((installing && isRunning(rollout)) || settling) {
+                hosts.add(lane.host());
+            }
+        }
+        return hosts;
     }
 
     static boolean isRunning(RolloutView rollout) {

@@ -162,6 +162,10 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
 
     /** A node that is starting or is down on purpose degrades what runs on it. That is neither an alarm nor healthy. */
     static AreaSummary duringPlannedChange(AreaSummary summary) {
+        if (summary.area() == Area.CLUSTER && summary.state() == AreaSummary.State.DOWN) {
+            // Only this node cannot use the API, because an outage on all nodes would be an incident.
+            return AreaSummary.unknown(Area.CLUSTER, summary.detail());
+        }
         boolean needsNodes = summary.area() != Area.HOSTS && summary.area() != Area.BACKUPS;
         if (!needsNodes || summary.state() != AreaSummary.State.WARNING) {
             return summary;

@@ -116,7 +116,7 @@ class IncidentsTest {
         return node(FakeClusters.ALPHA, name, ClusterView.NodeState.FAILED);
     }
 
-    private static ClusterView.Node node(HostId host, String name, ClusterView.NodeState state) {
+    static ClusterView.Node node(HostId host, String name, ClusterView.NodeState state) {
         return node(host, name, NodeRole.WORKER, state);
     }
 
@@ -163,30 +163,6 @@ class IncidentsTest {
         assertThat(incidents(LOST, reboot, SHOP_DOWN, VOLUME_LOST))
                 .extracting(Incident::title, Incident::effects, Incident::page)
                 .containsExactly(tuple("beta is restarting", List.of("The shop is down"), "/activity"));
-    }
-
-    @Test
-    void anotherLostHostDoesNotMakeAPlannedRestartOfferARestore() {
-        HostRow alpha =
-                CommandRunner.pairingWith(FakeClusters.ALPHA, "alpha").hosts().get(0);
-        List<HostRow> hosts = List.of(TestRows.withHealth(alpha, "unreachable", ""), LOST);
-        PlannedChanges reboot = new PlannedChanges(Set.of(LOST.id()), false, List.of());
-
-        assertThat(new Incidents(hosts, reboot, Optional.empty(), List.of(VOLUME_LOST)).list())
-                .extracting(Incident::title, Incident::detail, Incident::page)
-                .containsExactly(tuple("alpha is unreachable", "beta is restarting as planned", "/hosts"));
-    }
-
-    @Test
-    void aDriverThatHasNotStartedYetIsAnIncidentUnlessItsHostIsBeingUpdated() {
-        ClusterView.Node node = node(HEALTHY.id(), "beta", ClusterView.NodeState.RUNNING);
-        PlannedChanges update = new PlannedChanges(Set.of(HEALTHY.id()), false, List.of(node));
-        Finding starting = kubernetes(NO_KUBERNETES.reason("The driver is starting", ""), true);
-
-        assertThat(incidents(HEALTHY, update, starting, SHOP_UNKNOWN)).isEmpty();
-        assertThat(incidents(HEALTHY, nodes(node), starting, SHOP_UNKNOWN))
-                .extracting(Incident::outage)
-                .containsExactly(true);
     }
 
     @Test
@@ -347,7 +323,7 @@ class IncidentsTest {
         HostRollout lane = new HostRollout(LOST.id(), LOST.name(), 0, ofHost, Optional.empty(), Instant.EPOCH);
         RolloutView rollout = new RolloutView(
                 "1", Optional.empty(), "0.1.1", state, Optional.empty(), Actor.SYSTEM, Instant.EPOCH, List.of(lane));
-        return PlannedChanges.of(Set.of(), Optional.of(rollout), Optional.empty());
+        return new PlannedChanges(PlannedChanges.updating(rollout, List.of(), Instant.EPOCH), false, List.of());
     }
 
     @Test

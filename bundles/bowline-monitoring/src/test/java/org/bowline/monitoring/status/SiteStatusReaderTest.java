@@ -196,6 +196,7 @@ class SiteStatusReaderTest {
         assertThat(duringPlannedChange(Area.APPLICATIONS, State.DOWN)).isEqualTo(State.DOWN);
         assertThat(duringPlannedChange(Area.APPLICATIONS, State.UNKNOWN)).isEqualTo(State.UNKNOWN);
         assertThat(duringPlannedChange(Area.BACKUPS, State.WARNING)).isEqualTo(State.WARNING);
+        assertThat(duringPlannedChange(Area.CLUSTER, State.DOWN)).isEqualTo(State.UNKNOWN);
     }
 
     private static State duringPlannedChange(Area area, State state) {
