@@ -52,7 +52,8 @@ final class PackSite {
               bowline pack site.yaml --have aurora.receipt --key acme.key
             """;
 
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\s]*+:[^/?#@\\s]*+@");
+    /** A password can contain any character, unless it then looks like a port that is followed by a path or query. */
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#])[^@\\s]*+@");
 
     private final PackOptions options;
     private final PrintStream log;

@@ -47,7 +47,7 @@ class PackSiteTest {
             line 4: settings.bowline.alerts.token          | settings:\\n  bowline.alerts: {token: hunter2}
             line 4: settings.bowline.alerts.token          | variables: {t: {default: ''}}\\nsettings: {bowline.alerts: {token: '${t}'}}
             line 4: settings.bowline.proxy.http            | settings:\\n  bowline.proxy: {http: 'http://me:hunter2/x@proxy'}
-            line 4: settings.bowline.alerts.webhook        | settings:\\n  bowline.alerts: {webhook: 'https://me@a.example:hunter2@b'}
+            line 4: settings.bowline.alerts.webhook        | settings:\\n  bowline.alerts: {webhook: 'https://me@a.example:hunter2#/@b'}
             line 3: variables.u.default                    | variables: {u: {default: 'a://:hunter2@b', example: b}}\\nbackup: {host: '${u}'}
             line 5: a value that starts with !             | settings:\\n  bowline.proxy:\\n    password: !hunter2
             line 3: backup.host: the variable              | backup: {host: '${typo}'}
