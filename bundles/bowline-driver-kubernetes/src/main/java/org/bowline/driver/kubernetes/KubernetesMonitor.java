@@ -66,7 +66,7 @@ public final class KubernetesMonitor implements SiteCheck, MetricSource, Support
         try {
             return StatusRules.siteProblem(driver.active().hosts()).stream().toList();
         } catch (RefusedException e) {
-            // Kubernetes keeps running while its driver is updated, so its state is only unknown.
+            // The driver may only have been updated, which does not stop Kubernetes.
             Reason reason = e.reason().is(Refusal.STARTING)
                     ? SharedCause.NO_KUBERNETES.reason(e.detail(), e.reason().fix())
                     : e.reason();

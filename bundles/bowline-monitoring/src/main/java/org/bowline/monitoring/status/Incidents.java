@@ -49,7 +49,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
     }
 
     /**
-     * Takes the effects of the hosts that should be reachable. Offers no repair during a planned restart, because it
+     * Takes the effects of the hosts that should be reachable. Offers no repair while a node is restarting, because it
      * could replace the data of a host that is about to return.
      */
     private Optional<Incident> lostHosts(List<Finding> rest) {
@@ -64,7 +64,8 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         boolean inCluster = lost.stream().anyMatch(this::isNode);
         boolean hasEffects = inCluster || restarting.isEmpty(); // otherwise they follow from the restart
         List<Finding> effects = hasEffects ? take(rest, this::followsFromLostHost) : List.of();
-        Optional<Finding> repair = restarting.isEmpty() ? repairAmong(effects) : Optional.empty();
+        Optional<Finding> repair =
+                restarting.stream().noneMatch(this::isNode) ? repairAmong(effects) : Optional.empty();
         String ifLost = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
         List<Finding> shown = effects.stream()
                 .filter(effect -> unreachable.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
@@ -121,7 +122,8 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
 
     private boolean followsFromStartingNode(Finding finding) {
         if (needsKubernetes(finding)) {
-            return findings.stream().anyMatch(other -> isKubernetes(other) && other.outage() && isNotReady(other));
+            return planned.stopsKubernetes()
+                    || findings.stream().anyMatch(other -> isKubernetes(other) && other.outage() && isNotReady(other));
         }
         boolean podsAreMoving =
                 !planned.restarting().isEmpty() && finding.subject().startsWith(APPLICATION) && !finding.outage();

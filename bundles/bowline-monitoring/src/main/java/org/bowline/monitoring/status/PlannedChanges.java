@@ -10,6 +10,7 @@ import java.util.Set;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
 
@@ -19,8 +20,10 @@ import org.bowline.api.update.RolloutView;
  * @param restarting the hosts that may be unreachable, because they are being rebooted or updated
  * @param clusterIsChanging whether an operation on the cluster is in progress, and shows what each node waits for
  * @param nodes the nodes of the cluster; empty if there is none
+ * @param rebooting those of the restarting hosts that also stop Kubernetes
  */
-record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<ClusterView.Node> nodes) {
+record PlannedChanges(
+        Set<HostId> restarting, boolean clusterIsChanging, List<ClusterView.Node> nodes, Set<HostId> rebooting) {
     /** Updated modules read the cluster's objects again, which took four seconds on a busy host. */
     private static final Duration SETTLING = Duration.ofSeconds(20);
 
@@ -32,6 +35,11 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
             ClusterView.State.UPGRADING,
             ClusterView.State.ROTATING);
 
+    /** Creates changes without a reboot. */
+    PlannedChanges(Set<HostId> updating, boolean clusterIsChanging, List<ClusterView.Node> nodes) {
+        this(updating, clusterIsChanging, nodes, Set.of());
+    }
+
     /** Returns the nodes without any planned change. */
     static PlannedChanges none(Optional<ClusterView.Details> cluster) {
         return new PlannedChanges(Set.of(), false, nodesOf(cluster));
@@ -42,32 +50,41 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
     }
 
     static PlannedChanges of(
-            Set<HostId> rebooting, Optional<RolloutView> rollout, Optional<ClusterView.Details> cluster) {
+            List<HostRow> hosts,
+            Set<HostId> rebooting,
+            Optional<RolloutView> rollout,
+            Optional<ClusterView.Details> cluster) {
         Set<HostId> restarting = new HashSet<>(rebooting);
-        rollout.ifPresent(one -> restarting.addAll(updating(one, nodesOf(cluster), Instant.now())));
+        rollout.ifPresent(one -> restarting.addAll(updating(one, hosts, Instant.now())));
         boolean changing =
                 cluster.filter(one -> IN_PROGRESS.contains(one.state())).isPresent();
-        return new PlannedChanges(restarting, changing, nodesOf(cluster));
+        return new PlannedChanges(restarting, changing, nodesOf(cluster), rebooting);
     }
 
     /**
-     * Returns the hosts that a rollout is updating, and the reachable nodes that it has just updated. A rollout marks a
-     * host as unreachable if its agent takes too long to restart, which ends the exemption.
+     * Returns the hosts that a rollout is updating or has just updated. A rollout marks a host as unreachable if its
+     * agent takes too long to restart, which ends the exemption.
      */
-    static Set<HostId> updating(RolloutView rollout, List<ClusterView.Node> nodes, Instant now) {
-        Set<HostId> hosts = new HashSet<>();
+    static Set<HostId> updating(RolloutView rollout, List<HostRow> hosts, Instant now) {
+        Set<HostId> updating = new HashSet<>();
         for (HostRollout lane : rollout.lanes()) {
-            boolean installing =
-                    lane.state() == HostRollout.State.STAGING || lane.state() == HostRollout.State.INSTALLING;
-            boolean settling = lane.state() == HostRollout.State.DONE
-                    && Duration.between(lane.since(), now).abs().compareTo(SETTLING) < 0 // the clocks may differ
-                    && nodes.stream()
-                            .anyMatch(node -> node.host().equals(lane.host()) && node.state() != NodeState.AWAY);
-            if ((installing && isRunning(rollout)) || settling) {
-                hosts.add(lane.host());
+            String health = hosts.stream()
+                    .filter(host -> host.id().equals(lane.host()))
+                    .map(host -> host.health().state())
+                    .findFirst()
+                    .orElse("unreachable");
+            boolean recent = Duration.between(lane.since(), now).abs().compareTo(SETTLING) < 0; // clocks may differ
+            boolean exempt = switch (lane.state()) {
+                case STAGING -> isRunning(rollout) && !health.equals("unhealthy"); // a full disk blocks it forever
+                case INSTALLING -> isRunning(rollout);
+                case DONE -> recent && !health.equals("unreachable");
+                case WAITING, AWAY, RETURNED, REFUSED -> false;
+            };
+            if (exempt) {
+                updating.add(lane.host());
             }
         }
-        return hosts;
+        return updating;
     }
 
     static boolean isRunning(RolloutView rollout) {
@@ -90,6 +107,13 @@ record PlannedChanges(Set<HostId> restarting, boolean clusterIsChanging, List<Cl
         return nodes.stream()
                 .filter(node -> reportsStarting(node) || isRestarting(node))
                 .toList();
+    }
+
+    /** Returns whether the only voter is being rebooted, which stops Kubernetes. */
+    boolean stopsKubernetes() {
+        List<ClusterView.Node> voters =
+                nodes.stream().filter(ClusterView.Node::deciding).toList();
+        return voters.size() == 1 && rebooting.contains(voters.get(0).host());
     }
 
     /** Returns whether at least half of the voters are unreachable. After a recovery, the lost nodes do not vote. */

@@ -125,7 +125,7 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
         Optional<ClusterView.Details> details = cluster.flatMap(ClusterView::cluster);
         // Only a leader can give up on a host that does not return, so nothing counts as planned without one.
         PlannedChanges planned = ofVoter.isPresent() && view.quorumLost().isEmpty()
-                ? PlannedChanges.of(rebootingHosts(), rollout, details)
+                ? PlannedChanges.of(hosts.orElse(List.of()), rebootingHosts(), rollout, details)
                 : PlannedChanges.none(details);
         List<Finding> findings = ofVoter.map(Summaries::problems).orElseGet(problems::problems);
         List<SiteStatus.Incident> incidents = new Incidents(hosts.orElse(List.of()), planned, rollout, findings).list();

@@ -120,7 +120,7 @@ class IncidentsTest {
         return node(host, name, NodeRole.WORKER, state);
     }
 
-    private static ClusterView.Node node(HostId host, String name, NodeRole role, ClusterView.NodeState state) {
+    static ClusterView.Node node(HostId host, String name, NodeRole role, ClusterView.NodeState state) {
         return new ClusterView.Node(
                 host,
                 name,
@@ -323,7 +323,7 @@ class IncidentsTest {
         HostRollout lane = new HostRollout(LOST.id(), LOST.name(), 0, ofHost, Optional.empty(), Instant.EPOCH);
         RolloutView rollout = new RolloutView(
                 "1", Optional.empty(), "0.1.1", state, Optional.empty(), Actor.SYSTEM, Instant.EPOCH, List.of(lane));
-        return new PlannedChanges(PlannedChanges.updating(rollout, List.of(), Instant.EPOCH), false, List.of());
+        return new PlannedChanges(PlannedChanges.updating(rollout, List.of(LOST), Instant.EPOCH), false, List.of());
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.Set;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.HostRollout;
 import org.bowline.api.update.RolloutView;
@@ -46,7 +48,7 @@ class PlannedRestartTest {
     }
 
     private static PlannedChanges reboot(ClusterView.Node... nodes) {
-        return new PlannedChanges(Set.of(BETA.id()), false, List.of(nodes));
+        return new PlannedChanges(Set.of(BETA.id()), false, List.of(nodes), Set.of(BETA.id()));
     }
 
     private static ClusterView.Node beta(NodeState state) {
@@ -100,33 +102,51 @@ class PlannedRestartTest {
     }
 
     @Test
-    void itsModulesHaveSomeSecondsToReadTheClusterAfterAnUpdate() {
-        assertThat(incidents(List.of(BETA), updated(5, NodeState.RUNNING), DRIVER_STARTS))
-                .isEmpty();
+    void aRestartingSpareDoesNotHideTheRestoreForALostNode() {
+        List<HostRow> hosts = List.of(unreachable(ALPHA), unreachable(BETA));
 
-        assertThat(incidents(List.of(BETA), updated(60, NodeState.RUNNING), DRIVER_STARTS))
-                .hasSize(1);
-        assertThat(incidents(List.of(BETA), updated(-60, NodeState.RUNNING), DRIVER_STARTS))
-                .hasSize(1);
-        assertThat(incidents(List.of(unreachable(BETA)), updated(5, NodeState.AWAY)))
-                .extracting(Incident::title)
-                .containsExactly("beta is unreachable");
+        assertThat(incidents(hosts, reboot(node(ALPHA.id(), "alpha", NodeState.AWAY)), VOLUME_LOST))
+                .extracting(Incident::action)
+                .containsExactly("Restore");
     }
 
-    private static PlannedChanges updated(int secondsAgo, NodeState state) {
-        HostRollout lane =
-                new HostRollout(BETA.id(), "beta", 0, HostRollout.State.DONE, Optional.empty(), Instant.EPOCH);
+    @Test
+    void theRebootOfTheOnlyControlPlaneNodeIsAnOutage() {
+        PlannedChanges reboot = reboot(node(BETA.id(), "beta", NodeRole.CONTROL_PLANE, NodeState.RUNNING));
+
+        assertThat(incidents(List.of(BETA), reboot, DRIVER_STARTS))
+                .extracting(Incident::title, Incident::outage)
+                .containsExactly(tuple("beta is restarting", true));
+    }
+
+    @Test
+    void itsModulesHaveSomeSecondsToReadTheClusterAfterAnUpdate() {
+        assertThat(duringUpdate(BETA, HostRollout.State.DONE, 5, DRIVER_STARTS)).isEmpty();
+
+        assertThat(duringUpdate(BETA, HostRollout.State.DONE, 60, DRIVER_STARTS))
+                .hasSize(1);
+        assertThat(duringUpdate(BETA, HostRollout.State.DONE, -60, DRIVER_STARTS))
+                .hasSize(1);
+        assertThat(duringUpdate(unreachable(BETA), HostRollout.State.DONE, 5)).containsExactly("beta is unreachable");
+    }
+
+    @Test
+    void anUnhealthyHostThatCannotStageAReleaseIsAnIncident() {
+        HostRow full = TestRows.withHealth(BETA, "unhealthy", "The store is full");
+
+        assertThat(duringUpdate(full, HostRollout.State.STAGING, 5)).containsExactly("beta needs attention");
+    }
+
+    /** Returns the titles of the incidents, some seconds after beta has reached a state of a rollout. */
+    private static List<String> duringUpdate(HostRow beta, HostRollout.State state, int seconds, Finding... findings) {
+        HostRollout lane = new HostRollout(beta.id(), "beta", 0, state, Optional.empty(), Instant.EPOCH);
+        RolloutView.State whole = state == HostRollout.State.DONE ? RolloutView.State.DONE : RolloutView.State.RUNNING;
         RolloutView rollout = new RolloutView(
-                "1",
-                Optional.empty(),
-                "0.1.1",
-                RolloutView.State.DONE,
-                Optional.empty(),
-                Actor.SYSTEM,
-                Instant.EPOCH,
-                List.of(lane));
-        List<ClusterView.Node> nodes = List.of(beta(state));
-        Instant now = Instant.EPOCH.plusSeconds(secondsAgo);
-        return new PlannedChanges(PlannedChanges.updating(rollout, nodes, now), false, nodes);
+                "1", Optional.empty(), "0.1.1", whole, Optional.empty(), Actor.SYSTEM, Instant.EPOCH, List.of(lane));
+        Set<HostId> updating = PlannedChanges.updating(rollout, List.of(beta), Instant.EPOCH.plusSeconds(seconds));
+        ClusterView.Node only = node(beta.id(), "beta", NodeRole.CONTROL_PLANE, NodeState.RUNNING);
+        return incidents(List.of(beta), new PlannedChanges(updating, false, List.of(only)), findings).stream()
+                .map(Incident::title)
+                .toList();
     }
 }
