@@ -74,8 +74,11 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
         assertThat(seen).isEmpty();
     }
 
+    /** Omits that the volume is unprotected, because a single node cannot have a copy of it. */
     private List<String> incidents() throws IOException {
-        return rest().get("/site-status").path("incidents").findValuesAsText("title");
+        return rest().get("/site-status").path("incidents").findValuesAsText("title").stream()
+                .filter(title -> !title.endsWith(" is unprotected"))
+                .toList();
     }
 
     @Test
