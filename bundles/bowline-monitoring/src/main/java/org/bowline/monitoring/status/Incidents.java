@@ -54,8 +54,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
      */
     private Optional<Incident> lostHosts(List<Finding> rest) {
         List<HostRow> unreachable = hostsWith("unreachable");
-        List<HostRow> restarting =
-                unreachable.stream().filter(this::isRestarting).toList();
+        List<HostRow> restarting = downAsPlanned();
         List<HostRow> lost =
                 unreachable.stream().filter(host -> !isRestarting(host)).toList();
         if (lost.isEmpty()) {
@@ -81,6 +80,10 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
                 effects.stream().anyMatch(Finding::outage)));
     }
 
+    private List<HostRow> downAsPlanned() {
+        return hostsWith("unreachable").stream().filter(this::isRestarting).toList();
+    }
+
     private boolean isRestarting(HostRow host) {
         return planned.restarting().contains(host.id());
     }
@@ -91,8 +94,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
 
     /** Takes what a planned restart or a starting node causes. That is an incident only if something is down. */
     private Optional<Incident> startingHosts(List<Finding> rest) {
-        List<HostRow> down =
-                hostsWith("unreachable").stream().filter(this::isRestarting).toList();
+        List<HostRow> down = downAsPlanned();
         List<ClusterView.Node> starting = planned.starting();
         Predicate<Finding> follows = finding -> (!down.isEmpty() && followsFromLostHost(finding))
                 || (!starting.isEmpty() && followsFromStartingNode(finding));

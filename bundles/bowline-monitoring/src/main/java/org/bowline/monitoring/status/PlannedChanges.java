@@ -111,18 +111,20 @@ record PlannedChanges(
 
     /** Returns whether the only voter is being rebooted, which stops Kubernetes. */
     boolean stopsKubernetes() {
-        List<ClusterView.Node> voters =
-                nodes.stream().filter(ClusterView.Node::deciding).toList();
+        List<ClusterView.Node> voters = voters();
         return voters.size() == 1 && rebooting.contains(voters.get(0).host());
     }
 
     /** Returns whether at least half of the voters are unreachable. After a recovery, the lost nodes do not vote. */
     boolean lacksMajority() {
-        List<ClusterView.Node> voters =
-                nodes.stream().filter(ClusterView.Node::deciding).toList();
+        List<ClusterView.Node> voters = voters();
         long away =
                 voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
         return away > 0 && 2 * away >= voters.size();
+    }
+
+    private List<ClusterView.Node> voters() {
+        return nodes.stream().filter(ClusterView.Node::deciding).toList();
     }
 
     /** A node that reports nothing also counts as starting, but no time limit makes it fail. */

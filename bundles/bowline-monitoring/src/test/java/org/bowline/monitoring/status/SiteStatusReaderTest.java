@@ -148,7 +148,7 @@ class SiteStatusReaderTest {
 
     @Test
     void aHostThatAModuleHasFoundToBeLostIsUnreachableBeforeTheTableOfHostsShowsIt() {
-        Reason reason = SharedCause.LOST_HOST.reason("It is down", "");
+        Reason reason = SharedCause.LOST_HOST.reason("The data is on a lost host", "");
         List<SiteCheck> checks = new ArrayList<>(leader.problems.checks());
         checks.add(new SiteCheck() {
             @Override
