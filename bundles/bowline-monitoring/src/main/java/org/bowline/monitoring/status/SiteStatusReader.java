@@ -75,7 +75,7 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
         Summaries {
             areas = List.copyOf(areas);
             problems = List.copyOf(problems);
-            lostHosts = Set.copyOf(lostHosts);
+            lostHosts = lostHosts == null ? Set.of() : Set.copyOf(lostHosts); // an older leader omits it
         }
 
         /** Returns what fits into a response. Outages and findings that offer a repair are kept first. */

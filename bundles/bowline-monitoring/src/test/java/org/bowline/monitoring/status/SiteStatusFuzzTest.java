@@ -110,6 +110,18 @@ class SiteStatusFuzzTest {
     }
 
     @Test
+    void aResponseWithoutLostHostsIsAccepted() throws IOException {
+        String honest = new String(leader.respond(REQUEST), StandardCharsets.UTF_8);
+        String older = honest.replace(",\"lostHosts\":[]", "");
+        assertThat(older).isNotEqualTo(honest);
+
+        assertThat(worker.receiving(older.getBytes(StandardCharsets.UTF_8))
+                        .read()
+                        .state())
+                .isEqualTo(State.DOWN);
+    }
+
+    @Test
     void aWorkerIsNeitherAskedNorResponds() throws IOException {
         byte[] summaries = leader.respond(REQUEST);
         board.reachable(leader.member.id(), false);
