@@ -27,6 +27,9 @@ record PlannedChanges(
     /** Updated modules read the cluster's objects again, which took four seconds on a busy host. */
     private static final Duration SETTLING = Duration.ofSeconds(20);
 
+    /** A restarted agent is unhealthy for a moment, before it reports on its update again. */
+    private static final Duration UNHEALTHY_RESTART = Duration.ofMinutes(5);
+
     private static final Set<NodeState> CHANGING = EnumSet.of(
             NodeState.WAITING, NodeState.JOINING, NodeState.UPGRADING, NodeState.ROTATING, NodeState.LEAVING);
     private static final Set<ClusterView.State> IN_PROGRESS = EnumSet.of(
@@ -73,11 +76,13 @@ record PlannedChanges(
                     .map(host -> host.health().state())
                     .findFirst()
                     .orElse("unreachable");
-            boolean recent = Duration.between(lane.since(), now).abs().compareTo(SETTLING) < 0; // clocks may differ
+            Duration age = Duration.between(lane.since(), now).abs(); // clocks may differ
+            boolean blocked =
+                    health.equals("unhealthy") && (lane.reason().isPresent() || age.compareTo(UNHEALTHY_RESTART) > 0);
             boolean exempt = switch (lane.state()) {
-                case STAGING -> isRunning(rollout) && !health.equals("unhealthy"); // a full disk blocks it forever
+                case STAGING -> isRunning(rollout) && !blocked; // a full disk blocks it forever
                 case INSTALLING -> isRunning(rollout);
-                case DONE -> recent && !health.equals("unreachable");
+                case DONE -> age.compareTo(SETTLING) < 0 && !health.equals("unreachable");
                 case WAITING, AWAY, RETURNED, REFUSED -> false;
             };
             if (exempt) {
@@ -109,10 +114,10 @@ record PlannedChanges(
                 .toList();
     }
 
-    /** Returns whether the only voter is being rebooted, which stops Kubernetes. */
+    /** Returns whether a voter that the majority needs is being rebooted, which stops Kubernetes. */
     boolean stopsKubernetes() {
         List<ClusterView.Node> voters = voters();
-        return voters.size() == 1 && rebooting.contains(voters.get(0).host());
+        return voters.size() <= 2 && voters.stream().anyMatch(voter -> rebooting.contains(voter.host()));
     }
 
     /** Returns whether at least half of the voters are unreachable. After a recovery, the lost nodes do not vote. */

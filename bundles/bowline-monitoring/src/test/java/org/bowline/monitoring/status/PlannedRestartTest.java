@@ -120,6 +120,17 @@ class PlannedRestartTest {
     }
 
     @Test
+    void theRebootOfOneOfTwoControlPlaneNodesIsAnOutage() {
+        PlannedChanges reboot = reboot(
+                node(ALPHA.id(), "alpha", NodeRole.CONTROL_PLANE, NodeState.RUNNING),
+                node(BETA.id(), "beta", NodeRole.CONTROL_PLANE, NodeState.RUNNING));
+
+        assertThat(incidents(List.of(ALPHA, BETA), reboot, DRIVER_STARTS))
+                .extracting(Incident::title, Incident::outage)
+                .containsExactly(tuple("beta is restarting", true));
+    }
+
+    @Test
     void itsModulesHaveSomeSecondsToReadTheClusterAfterAnUpdate() {
         assertThat(duringUpdate(BETA, HostRollout.State.DONE, 5, DRIVER_STARTS)).isEmpty();
 
@@ -134,13 +145,29 @@ class PlannedRestartTest {
     void anUnhealthyHostThatCannotStageAReleaseIsAnIncident() {
         HostRow full = TestRows.withHealth(BETA, "unhealthy", "The store is full");
 
-        assertThat(duringUpdate(full, HostRollout.State.STAGING, 5)).containsExactly("beta needs attention");
+        HostRollout lane = new HostRollout(
+                BETA.id(), "beta", 0, HostRollout.State.STAGING, Optional.of("Waiting for content"), Instant.EPOCH);
+
+        assertThat(duringUpdate(full, lane, 5)).containsExactly("beta needs attention");
+    }
+
+    @Test
+    void anAgentThatAnUpdateRestartedMayBeUnhealthyUntilItReportsOrTakesTooLong() {
+        HostRow starting = TestRows.withHealth(BETA, "unhealthy", "The state is not loaded yet");
+
+        assertThat(duringUpdate(starting, HostRollout.State.STAGING, 60)).isEmpty();
+        assertThat(duringUpdate(starting, HostRollout.State.STAGING, 600)).containsExactly("beta needs attention");
     }
 
     /** Returns the titles of the incidents, some seconds after beta has reached a state of a rollout. */
     private static List<String> duringUpdate(HostRow beta, HostRollout.State state, int seconds, Finding... findings) {
         HostRollout lane = new HostRollout(beta.id(), "beta", 0, state, Optional.empty(), Instant.EPOCH);
-        RolloutView.State whole = state == HostRollout.State.DONE ? RolloutView.State.DONE : RolloutView.State.RUNNING;
+        return duringUpdate(beta, lane, seconds, findings);
+    }
+
+    private static List<String> duringUpdate(HostRow beta, HostRollout lane, int seconds, Finding... findings) {
+        RolloutView.State whole =
+                lane.state() == HostRollout.State.DONE ? RolloutView.State.DONE : RolloutView.State.RUNNING;
         RolloutView rollout = new RolloutView(
                 "1", Optional.empty(), "0.1.1", whole, Optional.empty(), Actor.SYSTEM, Instant.EPOCH, List.of(lane));
         Set<HostId> updating = PlannedChanges.updating(rollout, List.of(beta), Instant.EPOCH.plusSeconds(seconds));
