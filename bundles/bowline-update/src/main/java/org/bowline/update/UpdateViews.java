@@ -154,13 +154,17 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
     private HostRollout lane(Rollout run, HostRolloutValue recorded, ReleaseSlice.Snapshot now) {
         Optional<HostReport> newer =
                 hosts.report(recorded.host()).filter(status -> isNewer(status, run, recorded, now));
+        // The leader is about to record this. It records nothing after the rollout has ended.
+        boolean justFinished = run.state() == RolloutView.State.RUNNING
+                && newer.filter(status -> status.state() == HostRollout.State.DONE)
+                        .isPresent();
         return new HostRollout(
                 recorded.host(),
                 recorded.name(),
                 recorded.wave(),
                 newer.map(HostReport::state).orElse(recorded.state()),
                 nonEmpty(newer.map(HostReport::reason).orElse(recorded.reason())),
-                Instant.ofEpochMilli(recorded.since()));
+                justFinished ? Instant.now() : Instant.ofEpochMilli(recorded.since()));
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.bowline.update.Fleet.soon;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.bowline.api.update.HostRollout;
@@ -51,6 +52,20 @@ class CanaryTest {
         assertThat(other.installer.orders()).isEmpty();
 
         awaitCompletion();
+    }
+
+    @Test
+    void aHostIsDoneSinceItFinishedEvenBeforeTheLeaderHasRecordedThat() throws Exception {
+        canary.installer.sleep(true);
+        order();
+        awaitLane(canary, HostRollout.State.INSTALLING);
+        Instant staged = leader.lane(canary).since();
+
+        leader.stop();
+        canary.installer.sleep(false);
+
+        soon(() -> assertThat(other.lane(canary).state()).isEqualTo(HostRollout.State.DONE));
+        assertThat(other.lane(canary).since()).isAfter(staged);
     }
 
     @Test
