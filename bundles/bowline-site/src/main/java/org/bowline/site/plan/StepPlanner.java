@@ -197,7 +197,9 @@ final class StepPlanner {
 
     private void refuse(Target target, Plan.Missing missing) {
         Reason reason = missing.reason();
-        plan.missing(missing.host(), new Reason(reason.refusal(), target.name() + ": " + reason.detail()));
+        String prefix = target.name() + ": "; // some refusals of a setting already have it
+        String detail = reason.detail().startsWith(prefix) ? reason.detail() : prefix + reason.detail();
+        plan.missing(missing.host(), new Reason(reason.refusal(), detail));
     }
 
     private boolean usesSecrets(Target target) {

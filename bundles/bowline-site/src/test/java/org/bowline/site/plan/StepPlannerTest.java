@@ -79,6 +79,15 @@ class StepPlannerTest {
     }
 
     @Test
+    void aRefusalNamesItsTargetOnce() throws IOException {
+        first.refusal = Optional.of(new Reason(Refusal.NO_CLUSTER, "first: No cluster"));
+
+        steps();
+
+        assertThat(plan.build().refused()).map(Reason::detail).contains("first: No cluster");
+    }
+
+    @Test
     void theSameRefusalCountsIfNoEarlierStepChangesAnything() throws IOException {
         first.current = "1";
         second.refusal = Optional.of(new Reason(Refusal.NO_CLUSTER, "No cluster"));
