@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
@@ -22,6 +24,7 @@ import org.bowline.base.yaml.YamlException;
 import org.bowline.cli.CliException;
 import org.bowline.site.file.Pointers;
 import org.bowline.site.file.SiteFileException;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -34,9 +37,15 @@ final class SiteDocument {
     private static final int MAX_SIZE = 512 << 10; // bytes; the site reads the envelope into memory
 
     private final Path path;
-    private final Map<String, Integer> lines = new HashMap<>(); // by JSON pointer
+    private final Places places = new Places();
     private final List<SiteFileException> problems = new ArrayList<>();
     private final JsonNode json;
+
+    /** What only the file's text shows about its values, by JSON pointer. */
+    private static final class Places {
+        final Map<String, Integer> lines = new HashMap<>();
+        final Set<String> bareKeys = new HashSet<>(); // such as c in {a: b,c}, which may be part of a password
+    }
 
     SiteDocument(Path path) throws IOException {
         this.path = path;
@@ -66,8 +75,8 @@ final class SiteDocument {
         List<JsonNode> documents = new ArrayList<>();
         try (MemoryBudget budget = MemoryBudget.open(file.toString())) {
             Manifests.forEachDocument(new StringReader(text), budget, documents::add);
-            YamlDocuments.forEach(
-                    new StringReader(text), budget, root -> index("", root, recordLines ? lines : new HashMap<>()));
+            Places found = recordLines ? places : new Places();
+            YamlDocuments.forEach(new StringReader(text), budget, root -> index("", root, found));
         } catch (YamlException | RefusedException e) {
             throw CliException.preconditionFailed(file + ", " + e.getMessage(), "Fix the file");
         }
@@ -77,7 +86,7 @@ final class SiteDocument {
         return documents.get(0);
     }
 
-    private static void index(String pointer, Node node, Map<String, Integer> lines) {
+    private static void index(String pointer, Node node, Places places) {
         if (!node.getTag().startsWith(Tag.PREFIX)) { // it would be dropped, and could be the whole value
             throw new YamlException(node, "a value that starts with ! must be in quotes");
         }
@@ -85,18 +94,27 @@ final class SiteDocument {
             for (NodeTuple entry : mapping.getValue()) {
                 String key = ((ScalarNode) entry.getKeyNode()).getValue();
                 String child = Pointers.child(pointer, key);
-                if (lines.put(child, entry.getKeyNode().getStartMark().getLine() + 1) != null) {
+                if (places.lines.put(child, entry.getKeyNode().getStartMark().getLine() + 1) != null) {
                     throw new YamlException(entry.getKeyNode(), DisplayName.sanitise(key, 100) + " is defined twice");
                 }
-                index(child, entry.getValueNode(), lines);
+                if (mapping.getFlowStyle() == FlowStyle.FLOW && isOmitted(entry.getValueNode())) {
+                    places.bareKeys.add(child);
+                }
+                index(child, entry.getValueNode(), places);
             }
         } else if (node instanceof SequenceNode list) {
             for (int i = 0; i < list.getValue().size(); i++) {
-                lines.put(
+                places.lines.put(
                         pointer + "/" + i, list.getValue().get(i).getStartMark().getLine() + 1);
-                index(pointer + "/" + i, list.getValue().get(i), lines);
+                index(pointer + "/" + i, list.getValue().get(i), places);
             }
         }
+    }
+
+    private static boolean isOmitted(Node value) {
+        return value instanceof ScalarNode scalar
+                && scalar.isPlain()
+                && scalar.getValue().isEmpty();
     }
 
     /** Checks one place in the file. */
@@ -133,8 +151,12 @@ final class SiteDocument {
     }
 
     private String describe(SiteFileException problem) {
-        String place = problem.pointer().isEmpty() ? "" : Pointers.toPath(problem.pointer()) + ": ";
-        String message = String.valueOf(problem.getMessage()).replace("\n", "\n    ");
+        boolean bare = places.bareKeys.contains(problem.pointer());
+        String shown = bare ? parent(problem.pointer()) : problem.pointer();
+        String place = shown.isEmpty() ? "" : Pointers.toPath(shown) + ": ";
+        String message = bare
+                ? "a key has no value; if a value contains a comma, put it in quotes"
+                : String.valueOf(problem.getMessage()).replace("\n", "\n    ");
         return "  %s, line %d: %s%s".formatted(path, line(problem.pointer()), place, message);
     }
 
@@ -142,7 +164,10 @@ final class SiteDocument {
     private int line(String pointer) {
         return pointer.isEmpty()
                 ? 1
-                : Optional.ofNullable(lines.get(pointer))
-                        .orElseGet(() -> line(pointer.substring(0, pointer.lastIndexOf('/'))));
+                : Optional.ofNullable(places.lines.get(pointer)).orElseGet(() -> line(parent(pointer)));
+    }
+
+    private static String parent(String pointer) {
+        return pointer.substring(0, pointer.lastIndexOf('/'));
     }
 }
