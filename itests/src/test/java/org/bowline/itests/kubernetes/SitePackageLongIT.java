@@ -3,6 +3,7 @@ package org.bowline.itests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -11,6 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.bowline.base.application.PackageHeader;
+import org.bowline.base.application.PackageHeader.Blob;
+import org.bowline.base.application.SiteManifest;
+import org.bowline.base.archive.TarHeader;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
@@ -240,5 +245,44 @@ class SitePackageLongIT extends ApplicationScenario {
         String receipt = example.run("show", example.receipt().toString());
         assertThat(receipt)
                 .contains("ferry 4: failed", "Completed   ferry 3", "guestbook 1.1.0", Inputs.VERSION, "min ago");
+    }
+
+    @Test
+    @Order(9)
+    void aChartWithoutAPackageIsRefusedBecauseNoSignatureCoversItsImages() throws Exception {
+        site.upload(Inputs.busybox());
+        Path directory = example.file().getParent();
+        site.helm(
+                "package",
+                Inputs.checkout("examples/charts/hello").toString(),
+                "--version=1.0.0",
+                "-d",
+                directory.toString());
+        Path handMade =
+                Files.write(directory.resolve("bare.tar"), sitePackageWith(directory.resolve("hello-1.0.0.tgz")));
+        List<String> before = revisions();
+
+        assertThat(apply(INVALID, handMade, "--accept unsigned")).contains("not in an application package");
+
+        assertThat(revisions()).isEqualTo(before);
+    }
+
+    /** Returns what bowline pack refuses to write: a site package whose application is only a chart. */
+    private static byte[] sitePackageWith(Path chart) throws IOException {
+        byte[] content = Files.readAllBytes(chart);
+        Blob blob = Blob.of(SiteManifest.PART_TYPE, content);
+        String definition = """
+                {"name": "ferry", "version": 9, "applications": [{"name": "hello", "package": "%s"}]}
+                """.formatted(blob.digest().value());
+        var part = new SiteManifest.Part(chart.getFileName().toString(), blob.digest());
+        var manifest = new SiteManifest("ferry", 9, definition, List.of(part), List.of());
+
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(
+                new PackageHeader(manifest.toEnvelope(), new PackageHeader.Contents(List.of(blob), List.of())).toTar());
+        out.write(TarHeader.of(blob.path(), content.length));
+        out.write(content);
+        out.write(new byte[TarHeader.padding(content.length) + 2 * TarHeader.BLOCK]);
+        return out.toByteArray();
     }
 }
