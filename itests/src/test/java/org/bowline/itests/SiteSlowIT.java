@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -187,6 +188,24 @@ class SiteSlowIT {
             }
         });
         assertThat(described).isEqualTo(actual);
+    }
+
+    @Test
+    @Order(7)
+    void theOperationIsUnavailableAndNotUnknownWhileItsModuleIsStopped() throws Exception {
+        String path = "/operations/"
+                + leader.rest().get("/site/apply").at("/last/operation").asText();
+
+        run(0, "", "bundle:stop org.bowline.site");
+        assertThat(status(path)).isEqualTo(503);
+
+        run(0, "", "bundle:start org.bowline.site");
+        Site.await("the operation is back", Site.TIMEOUT, () -> status(path) == 200);
+        assertThat(status("/operations/site-0")).isEqualTo(404);
+    }
+
+    private static int status(String path) throws IOException {
+        return leader.rest().send("GET", path, BodyPublishers.noBody()).status();
     }
 
     private static Set<String> fields(JsonNode setting) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -18,10 +19,13 @@ import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
 import org.bowline.spi.rest.RoutePaths;
 import org.bowline.spi.rest.Routes;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.component.annotations.ReferencePolicyOption;
+import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
 /**
  * Serves {@code /api/v1/operations}: the long-running actions of all modules. These routes remain available while a
@@ -30,7 +34,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 @Component
 @RoutePaths("/operations")
 public final class OperationsRoutes implements Routes {
-    /** The number of built-in modules that provide operations: pairing, update and cluster. */
+    /** The number of modules with operations that every agent needs: pairing, update and cluster. */
     private static final int BUILT_IN_PROVIDERS = 3;
 
     /** Matches the class names of those providers. All others are optional and are not counted. */
@@ -39,7 +43,15 @@ public final class OperationsRoutes implements Routes {
     @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile List<Operations> providers = List.of();
 
+    private BooleanSupplier installedModuleIsUnavailable = () -> false;
+
     private record Found(Operations provider, Operation operation) {}
+
+    @Reference
+    void bind(ServiceComponentRuntime components) {
+        BundleContext context = FrameworkUtil.getBundle(OperationsRoutes.class).getBundleContext();
+        installedModuleIsUnavailable = new OperationModules(context, components)::anyIsUnavailable;
+    }
 
     @Override
     public List<Route> routes() {
@@ -86,11 +98,15 @@ public final class OperationsRoutes implements Routes {
     }
 
     private Found find(String id) throws RefusedException {
-        return lookUp(id)
-                .orElseThrow(() -> builtInProviders() < BUILT_IN_PROVIDERS
-                        ? new RefusedException(
-                                Refusal.STARTING, "The module that runs this operation may be unavailable")
-                        : new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id));
+        Optional<Found> found = lookUp(id);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        if (builtInProviders() < BUILT_IN_PROVIDERS || installedModuleIsUnavailable.getAsBoolean()) {
+            throw new RefusedException(Refusal.STARTING, "The module that runs this operation may be unavailable");
+        }
+        return lookUp(id) // its module may have just finished starting
+                .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id));
     }
 
     private long builtInProviders() {

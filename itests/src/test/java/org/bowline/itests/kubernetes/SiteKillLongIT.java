@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
@@ -44,14 +45,24 @@ class SiteKillLongIT extends ApplicationScenario {
         operation = rest().get("/site/apply").at("/last/operation").asText();
     }
 
+    /** The site module starts a moment after a restarted agent is ready. */
+    private JsonNode readOperation() throws IOException {
+        String path = "/operations/" + operation;
+        Site.await(
+                "the site module is running",
+                Site.TIMEOUT,
+                () -> rest().send("GET", path, BodyPublishers.noBody()).status() != 503);
+        return rest().get(path);
+    }
+
     /** Waits until a step has begun or ended, and returns the host that runs the operation. */
     private Agent awaitStep(String title) throws IOException {
         Site.await("the step " + title + " has begun", LIMIT, () -> {
-            JsonNode now = rest().get("/operations/" + operation);
+            JsonNode now = readOperation();
             assertThat(now.path("status").asText()).as("%s", now).isNotEqualTo("failed");
             return now.findValuesAsText("title").stream().anyMatch(step -> step.startsWith(title));
         });
-        JsonNode steps = rest().get("/operations/" + operation).path("steps");
+        JsonNode steps = readOperation().path("steps");
         System.out.println("Interrupting " + steps.get(steps.size() - 1));
         String owner = steps.get(steps.size() - 1).path("host").asText();
         for (Agent agent : site.agents()) {
@@ -102,8 +113,7 @@ class SiteKillLongIT extends ApplicationScenario {
         Agent owner = awaitStep("Install guestbook");
         site.killAgent(owner);
 
-        eventually(() ->
-                assertThat(rest().get("/operations/" + operation).toString()).contains("Waiting for edge-1"));
+        eventually(() -> assertThat(readOperation().toString()).contains("Waiting for edge-1"));
         site.startAgent(owner);
     }
 
@@ -113,8 +123,7 @@ class SiteKillLongIT extends ApplicationScenario {
         Agent owner = awaitStep("Install logbook");
         site.killAgent(owner);
 
-        eventually(() ->
-                assertThat(rest().get("/operations/" + operation).toString()).containsPattern("Running on edge-[23]"));
+        eventually(() -> assertThat(readOperation().toString()).containsPattern("Running on edge-[23]"));
         site.startAgent(owner);
     }
 
@@ -124,10 +133,7 @@ class SiteKillLongIT extends ApplicationScenario {
         awaitStep("Schedule backups");
         killAndRestart(edge(1));
 
-        Site.await(
-                "the operation has ended",
-                LIMIT,
-                () -> rest().get("/operations/" + operation).hasNonNull("ended"));
+        Site.await("the operation has ended", LIMIT, () -> readOperation().hasNonNull("ended"));
         awaitOperation(operation, "completed");
         site.fetchKubeconfig();
         awaitHealthy(3);
