@@ -198,10 +198,21 @@ class SiteSlowIT {
 
         run(0, "", "bundle:stop org.bowline.site");
         assertThat(status(path)).isEqualTo(503);
+        run(0, "", "bundle:restart org.bowline.rest"); // it has now never seen the module, as after a start
+        Site.await("REST is back", Site.TIMEOUT, SiteSlowIT::isServing);
+        assertThat(status(path)).isEqualTo(503);
 
         run(0, "", "bundle:start org.bowline.site");
         Site.await("the operation is back", Site.TIMEOUT, () -> status(path) == 200);
-        assertThat(status("/operations/site-0")).isEqualTo(404);
+        Site.await("a wrong id is unknown again", Site.TIMEOUT, () -> status("/operations/site-0") == 404);
+    }
+
+    private static boolean isServing() {
+        try {
+            return status("/operations") == 200;
+        } catch (IOException e) {
+            return false; // the port is closed while the module restarts
+        }
     }
 
     private static int status(String path) throws IOException {

@@ -14,19 +14,21 @@ import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 record OperationModules(BundleContext context, ServiceComponentRuntime components) {
     /** Returns whether one of them is stopped or still starting, so that its operations cannot be found. */
     boolean anyIsUnavailable() {
-        return Stream.of(context.getBundles()).anyMatch(OperationModules::isStoppedUser)
+        return Stream.of(context.getBundles()).anyMatch(OperationModules::isStoppedProvider)
                 || components.getComponentDescriptionDTOs().stream().anyMatch(this::isWaitingProvider);
     }
 
-    /** Declarative Services lists only the components of active bundles, so the imports must tell. */
-    private static boolean isStoppedUser(Bundle bundle) {
-        String imports = String.valueOf(bundle.getHeaders("").get(Constants.IMPORT_PACKAGE));
-        return bundle.getState() != Bundle.ACTIVE && imports.contains(Operations.class.getPackageName());
+    /** Declarative Services lists only the components of active bundles, so the manifest must tell. */
+    private static boolean isStoppedProvider(Bundle bundle) {
+        String services = String.valueOf(bundle.getHeaders("").get(Constants.PROVIDE_CAPABILITY));
+        return bundle.getState() != Bundle.ACTIVE && services.contains(Operations.class.getName());
     }
 
+    /** A component that is disabled or has no configuration may be meant to stay so. */
     private boolean isWaitingProvider(ComponentDescriptionDTO description) {
         return List.of(description.serviceInterfaces).contains(Operations.class.getName())
                 && components.getComponentConfigurationDTOs(description).stream()
-                        .noneMatch(configuration -> configuration.state == ComponentConfigurationDTO.ACTIVE);
+                        .anyMatch(configuration -> configuration.state != ComponentConfigurationDTO.ACTIVE
+                                && configuration.state != ComponentConfigurationDTO.UNSATISFIED_CONFIGURATION);
     }
 }

@@ -1,11 +1,11 @@
 package org.bowline.rest;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
@@ -34,23 +34,25 @@ import org.osgi.service.component.runtime.ServiceComponentRuntime;
 @Component
 @RoutePaths("/operations")
 public final class OperationsRoutes implements Routes {
-    /** The number of modules with operations that every agent needs: pairing, update and cluster. */
-    private static final int BUILT_IN_PROVIDERS = 3;
+    /** An update can uninstall a module before it installs the new version. */
+    private static final Duration REPLACEMENT = Duration.ofSeconds(30);
 
-    /** Matches the class names of those providers. All others are optional and are not counted. */
-    Pattern builtIn = Pattern.compile("org\\.bowline\\.(pairing|update|cluster)\\..*");
-
-    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    @Reference(policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY, unbind = "onRemoved")
     volatile List<Operations> providers = List.of();
 
     private BooleanSupplier installedModuleIsUnavailable = () -> false;
+    private volatile long replacedBy = System.nanoTime(); // when the last removed provider should be back
 
     private record Found(Operations provider, Operation operation) {}
 
     @Reference
-    void bind(ServiceComponentRuntime components) {
+    void bindComponents(ServiceComponentRuntime components) {
         BundleContext context = FrameworkUtil.getBundle(OperationsRoutes.class).getBundleContext();
         installedModuleIsUnavailable = new OperationModules(context, components)::anyIsUnavailable;
+    }
+
+    void onRemoved(Operations provider) {
+        replacedBy = System.nanoTime() + REPLACEMENT.toNanos();
     }
 
     @Override
@@ -102,18 +104,11 @@ public final class OperationsRoutes implements Routes {
         if (found.isPresent()) {
             return found.get();
         }
-        if (builtInProviders() < BUILT_IN_PROVIDERS || installedModuleIsUnavailable.getAsBoolean()) {
+        if (System.nanoTime() - replacedBy < 0 || installedModuleIsUnavailable.getAsBoolean()) {
             throw new RefusedException(Refusal.STARTING, "The module that runs this operation may be unavailable");
         }
         return lookUp(id) // its module may have just finished starting
                 .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id));
-    }
-
-    private long builtInProviders() {
-        return providers.stream()
-                .map(provider -> provider.getClass().getName())
-                .filter(builtIn.asMatchPredicate())
-                .count();
     }
 
     private Optional<Found> lookUp(String id) {

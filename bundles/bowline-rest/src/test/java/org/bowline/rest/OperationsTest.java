@@ -99,7 +99,7 @@ class OperationsTest {
         await().until(() -> !api.operations.watchers.isEmpty());
         FakeOperations next = new FakeOperations();
         next.setStatus("b", Status.COMPLETED, "");
-        Operations stopped = pluginProvider(() -> {
+        Operations stopped = provider(() -> {
             throw new IllegalStateException("the module has stopped");
         });
 
@@ -109,8 +109,7 @@ class OperationsTest {
         assertThat(now.path("status").asText()).isEqualTo("completed");
     }
 
-    /** Creates a provider that looks like a plug-in, because its class is outside the agent's packages. */
-    private static Operations pluginProvider(Supplier<List<Operation>> operations) {
+    private static Operations provider(Supplier<List<Operation>> operations) {
         return (Operations) Proxy.newProxyInstance(
                 Operations.class.getClassLoader(),
                 new Class<?>[] {Operations.class},
@@ -140,7 +139,7 @@ class OperationsTest {
         assertThat(TestApi.problem(get("/operations/c"))).isEqualTo("not-found");
         assertThat(TestApi.problem(get("/operations/a?wait=1h"))).isEqualTo("request-invalid");
 
-        api.work.providers = List.of(api.operations, new FakeOperations(), pluginProvider(List::of));
+        api.work.onRemoved(new FakeOperations());
 
         assertThat(TestApi.problem(get("/operations/c"))).isEqualTo("starting");
     }

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.audit.Audit;
 import org.bowline.api.group.Member;
@@ -102,8 +101,7 @@ public final class TestApi implements AutoCloseable {
         group = new SetAsideGroup(memory());
         modules.group = group.group;
         servlet.group = group.group;
-        work.builtIn = Pattern.compile(FakeOperations.class.getName(), Pattern.LITERAL);
-        work.providers = List.of(new FakeOperations(), operations, new FakeOperations());
+        work.providers = List.of(new FakeOperations(), operations);
         connector.setHost("127.0.0.1");
         connector.setAcceptedSendBufferSize(64 << 10); // a larger buffer would hide slow clients
         server.addConnector(connector);
