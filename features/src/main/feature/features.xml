@@ -2,7 +2,7 @@
 <!-- One feature for each replaceable module; libraries have separate features. -->
 <features name="bowline" xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
 
-  <!-- For a custom Karaf. It lacks the installer and bowline-update, since releases need Bowline's launcher. -->
+  <!-- For a custom Karaf. It lacks the installer, bowline-update and bowline-site: releases need Bowline's launcher. -->
   <feature name="bowline" version="${project.version}" description="The Bowline agent, without self-update">
     <feature>scr</feature>
     <feature>shell</feature>
@@ -35,7 +35,6 @@
     <feature version="${project.version}">bowline-ingress</feature>
     <feature version="${project.version}">bowline-network-policy</feature>
     <feature version="${project.version}">bowline-graphs</feature>
-    <feature version="${project.version}">bowline-site</feature>
   </feature>
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
