@@ -165,7 +165,7 @@ public final class GroupUpdates implements Updates, HealthCheck {
         RolloutChecks checks =
                 new RolloutChecks(slice, self.agent(), catalog, hosts, verifier::known, self.running(), millis);
         commands = new RolloutControl(group, slice, checks, hosts, millis);
-        views = new UpdateViews(slice, hosts, checks, self.agent());
+        views = new UpdateViews(slice, hosts, checks, self.agent(), new FinishTimes());
         reporter = new ReleaseReporter(presence, audit, self.agent(), staging);
         ReleaseStore releases = new ReleaseStore(services.content(), staging, self.folder(), self.releases());
         InstallerFiles files = new InstallerFiles(self.folder(), this::wakeInstaller);

@@ -32,7 +32,8 @@ import org.bowline.update.state.Rollout;
 import org.bowline.update.state.RolloutHistoryEntry;
 
 /** Builds the views that are shown to users. Thread-safe and non-blocking. */
-record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledAgent agent) {
+record UpdateViews(
+        ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks, InstalledAgent agent, FinishTimes finished) {
 
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
         ReleaseSlice.Snapshot now = slice.snapshot();
@@ -164,7 +165,7 @@ record UpdateViews(ReleaseSlice slice, HostStatuses hosts, RolloutChecks checks,
                 recorded.wave(),
                 newer.map(HostReport::state).orElse(recorded.state()),
                 nonEmpty(newer.map(HostReport::reason).orElse(recorded.reason())),
-                justFinished ? Instant.now() : Instant.ofEpochMilli(recorded.since()));
+                justFinished ? finished.firstSeen(run, recorded.host()) : Instant.ofEpochMilli(recorded.since()));
     }
 
     /**

@@ -65,7 +65,9 @@ class CanaryTest {
         canary.installer.sleep(false);
 
         soon(() -> assertThat(other.lane(canary).state()).isEqualTo(HostRollout.State.DONE));
-        assertThat(other.lane(canary).since()).isAfter(staged);
+        Instant finished = other.lane(canary).since();
+        assertThat(finished).isAfter(staged);
+        assertThat(other.lane(canary).since()).isEqualTo(finished);
     }
 
     @Test
