@@ -35,6 +35,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 /** A site file on the local disk, which can report a problem with its line. Not thread-safe. */
 final class SiteDocument {
     private static final int MAX_SIZE = 512 << 10; // bytes; the site reads the envelope into memory
+    private static final String BARE_KEY = "a key has no value; if a value contains a comma, put it in quotes";
 
     private final Path path;
     private final Places places = new Places();
@@ -94,11 +95,15 @@ final class SiteDocument {
             for (NodeTuple entry : mapping.getValue()) {
                 String key = ((ScalarNode) entry.getKeyNode()).getValue();
                 String child = Pointers.child(pointer, key);
-                if (places.lines.put(child, entry.getKeyNode().getStartMark().getLine() + 1) != null) {
-                    throw new YamlException(entry.getKeyNode(), DisplayName.sanitise(key, 100) + " is defined twice");
-                }
                 if (mapping.getFlowStyle() == FlowStyle.FLOW && isOmitted(entry.getValueNode())) {
                     places.bareKeys.add(child);
+                }
+                if (places.lines.put(child, entry.getKeyNode().getStartMark().getLine() + 1) != null) {
+                    throw new YamlException(
+                            entry.getKeyNode(),
+                            places.bareKeys.contains(child)
+                                    ? BARE_KEY
+                                    : DisplayName.sanitise(key, 100) + " is defined twice");
                 }
                 index(child, entry.getValueNode(), places);
             }
@@ -154,9 +159,7 @@ final class SiteDocument {
         boolean bare = places.bareKeys.contains(problem.pointer());
         String shown = bare ? parent(problem.pointer()) : problem.pointer();
         String place = shown.isEmpty() ? "" : Pointers.toPath(shown) + ": ";
-        String message = bare
-                ? "a key has no value; if a value contains a comma, put it in quotes"
-                : String.valueOf(problem.getMessage()).replace("\n", "\n    ");
+        String message = bare ? BARE_KEY : String.valueOf(problem.getMessage()).replace("\n", "\n    ");
         return "  %s, line %d: %s%s".formatted(path, line(problem.pointer()), place, message);
     }
 
