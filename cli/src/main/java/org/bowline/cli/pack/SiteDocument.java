@@ -38,7 +38,7 @@ final class SiteDocument {
     private static final String BARE_KEY = "a key has no value; if a value contains a comma, put it in quotes";
 
     private final Path path;
-    private final Places places = new Places();
+    private final Places places;
     private final List<SiteFileException> problems = new ArrayList<>();
     private final JsonNode json;
 
@@ -46,11 +46,27 @@ final class SiteDocument {
     private static final class Places {
         final Map<String, Integer> lines = new HashMap<>();
         final Set<String> bareKeys = new HashSet<>(); // such as c in {a: b,c}, which may be part of a password
+        private final int[] text; // code points, which the parser's positions count
+
+        Places(String text) {
+            this.text = text.codePoints().toArray();
+        }
+
+        /** The parser returns the same nodes for {a} and {a: }. */
+        boolean hasColonAfter(Node key) {
+            int next = key.getEndMark().getIndex();
+            while (next < text.length && Character.isWhitespace(text[next])) {
+                next++;
+            }
+            return next < text.length && text[next] == ':';
+        }
     }
 
     SiteDocument(Path path) throws IOException {
         this.path = path;
-        json = read(path, true);
+        String text = readText(path);
+        places = new Places(text);
+        json = parse(path, text, places);
     }
 
     /** Returns the document, which the caller may change. */
@@ -65,19 +81,22 @@ final class SiteDocument {
 
     /** Reads a YAML file that the site file refers to. */
     JsonNode include(Path file) throws IOException {
-        return read(file, false);
+        String text = readText(file);
+        return parse(file, text, new Places(text));
     }
 
-    private JsonNode read(Path file, boolean recordLines) throws IOException {
+    private static String readText(Path file) throws IOException {
         if (Files.size(file) > MAX_SIZE) {
             throw CliException.preconditionFailed(file + " is larger than 512 KiB", "Check the path");
         }
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
+    private static JsonNode parse(Path file, String text, Places places) throws IOException {
         List<JsonNode> documents = new ArrayList<>();
         try (MemoryBudget budget = MemoryBudget.open(file.toString())) {
             Manifests.forEachDocument(new StringReader(text), budget, documents::add);
-            Places found = recordLines ? places : new Places();
-            YamlDocuments.forEach(new StringReader(text), budget, root -> index("", root, found));
+            YamlDocuments.forEach(new StringReader(text), budget, root -> index("", root, places));
         } catch (YamlException | RefusedException e) {
             throw CliException.preconditionFailed(file + ", " + e.getMessage(), "Fix the file");
         }
@@ -95,7 +114,7 @@ final class SiteDocument {
             for (NodeTuple entry : mapping.getValue()) {
                 String key = ((ScalarNode) entry.getKeyNode()).getValue();
                 String child = Pointers.child(pointer, key);
-                if (mapping.getFlowStyle() == FlowStyle.FLOW && isOmitted(entry.getValueNode())) {
+                if (mapping.getFlowStyle() == FlowStyle.FLOW && !places.hasColonAfter(entry.getKeyNode())) {
                     places.bareKeys.add(child);
                 }
                 if (places.lines.put(child, entry.getKeyNode().getStartMark().getLine() + 1) != null) {
@@ -114,12 +133,6 @@ final class SiteDocument {
                 index(pointer + "/" + i, list.getValue().get(i), places);
             }
         }
-    }
-
-    private static boolean isOmitted(Node value) {
-        return value instanceof ScalarNode scalar
-                && scalar.isPlain()
-                && scalar.getValue().isEmpty();
     }
 
     /** Checks one place in the file. */

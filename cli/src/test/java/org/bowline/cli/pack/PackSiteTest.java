@@ -52,6 +52,7 @@ class PackSiteTest {
             line 5: a value that starts with !             | settings:\\n  bowline.proxy:\\n    password: !hunter2
             line 4: settings.bowline.proxy: a key has no   | settings:\\n  bowline.proxy: {password: a,hunter2}
             line 4: a key has no value                     | settings:\\n  bowline.proxy: {user: a,hunter2, password: a,hunter2}
+            line 3: backup.hots: unknown key               | backup: {directory: "/😀", hots: }
             line 3: backup.host: the variable              | backup: {host: '${typo}'}
             line 3                                         | version: 3
             """)
