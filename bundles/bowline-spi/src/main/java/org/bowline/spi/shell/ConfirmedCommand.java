@@ -1,6 +1,7 @@
 package org.bowline.spi.shell;
 
 import java.io.IOException;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Option;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Approval;
@@ -14,8 +15,9 @@ public abstract class ConfirmedCommand extends DetailCommand {
     @Option(
             name = "--accept",
             description = "The consents that -y gives if the plan asks for them, separated by commas.",
+            multiValued = true,
             valueToShowInHelp = "")
-    String accept = "";
+    List<String> accept = List.of();
 
     @Option(name = "--dry-run", description = "Shows the plan without changing anything.")
     boolean dry;
@@ -55,7 +57,7 @@ public abstract class ConfirmedCommand extends DetailCommand {
      */
     protected final Approval confirm(CommandOutput out, Plan plan, String question) throws IOException, UsageException {
         if (yes) {
-            Approval.accepting(accept).check(plan);
+            Approval.accepting(String.join(",", accept)).check(plan);
         } else if (plan.phrase().isEmpty() || !out.isInteractive()) {
             out.confirm(false, question);
         } else {
