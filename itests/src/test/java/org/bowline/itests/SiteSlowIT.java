@@ -107,8 +107,10 @@ class SiteSlowIT {
         assertThat(run(5, "token: x", "site:apply -y -f - --set server=192.0.2.7 " + first))
                 .contains("unsigned");
 
-        String printed =
-                run(0, "token: " + SECRET, "site:apply -y --accept unsigned -f - --set server=192.0.2.7 ferry:1");
+        String printed = run(
+                0,
+                "token: " + SECRET,
+                "site:apply -y --accept unsigned --accept overwrite -f - --set server=192.0.2.7 ferry:1");
 
         assertThat(site.agent("beta").rest().get("/config/bowline.ntp").toString())
                 .contains("192.0.2.7");
@@ -193,11 +195,13 @@ class SiteSlowIT {
     @Test
     @Order(7)
     void theOperationIsUnavailableAndNotUnknownWhileItsModuleIsStopped() throws Exception {
-        String path = "/operations/"
-                + leader.rest().get("/site/apply").at("/last/operation").asText();
+        String id = leader.rest().get("/site/apply").at("/last/operation").asText();
+        String path = "/operations/" + id;
 
         run(0, "", "bundle:stop org.bowline.site");
         assertThat(status(path)).isEqualTo(503);
+        assertThat(Shell.run(leader, "", "op:status", id).errors()).contains("may be unavailable");
+        assertThat(run(0, "", "op:list")).contains("not listed");
         run(0, "", "bundle:restart org.bowline.rest"); // it has now never seen the module, as after a start
         Site.await("REST is back", Site.TIMEOUT, SiteSlowIT::isServing);
         assertThat(status(path)).isEqualTo(503);
@@ -205,6 +209,7 @@ class SiteSlowIT {
         run(0, "", "bundle:start org.bowline.site");
         Site.await("the operation is back", Site.TIMEOUT, () -> status(path) == 200);
         Site.await("a wrong id is unknown again", Site.TIMEOUT, () -> status("/operations/site-0") == 404);
+        assertThat(run(4, "", "op:status site-0")).contains("No operation has the id");
     }
 
     private static boolean isServing() {

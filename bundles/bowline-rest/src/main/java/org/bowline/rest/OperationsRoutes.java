@@ -12,6 +12,7 @@ import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
+import org.bowline.base.module.OperationModules;
 import org.bowline.spi.rest.ClusterRoles;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.ItemList;

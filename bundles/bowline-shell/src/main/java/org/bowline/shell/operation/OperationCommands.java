@@ -39,13 +39,16 @@ public final class OperationCommands {
     @Command(
             scope = "op",
             name = "list",
-            description = "Lists running and recent operations: links, rollouts and cluster changes.")
+            description = "Lists running and recent operations, such as links, rollouts and installations.")
     @Examples("op:list")
     public static final class ListOperationsCommand extends ListingCommand {
         @Override
         protected int run(CommandOutput out) throws Exception {
-            List<Operation> all = new OperationLookup(services())
-                    .all()
+            OperationLookup lookup = new OperationLookup(services());
+            if (lookup.isIncomplete()) {
+                out.warn("A module is not running, so its operations are not listed.");
+            }
+            List<Operation> all = lookup.all()
                     .map(OperationLookup.Found::operation)
                     .sorted(Comparator.comparing(Operation::since).reversed())
                     .toList();

@@ -6,7 +6,9 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operations;
+import org.bowline.base.module.OperationModules;
 import org.bowline.spi.shell.ServiceLookup;
+import org.osgi.service.component.runtime.ServiceComponentRuntime;
 
 /** Looks up operations across all modules. */
 record OperationLookup(ServiceLookup services) {
@@ -23,9 +25,19 @@ record OperationLookup(ServiceLookup services) {
     }
 
     Found find(String id) throws RefusedException {
+        boolean incomplete = isIncomplete(); // first, because a module may start just after it was missed
         return all().filter(found -> found.operation().id().equals(id))
                 .findFirst()
-                .orElseThrow(() ->
-                        new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
+                .orElseThrow(() -> incomplete
+                        ? new RefusedException(
+                                Refusal.STARTING, "The module that runs this operation may be unavailable")
+                        : new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
+    }
+
+    /** Returns whether a module with operations is stopped or still starting. */
+    boolean isIncomplete() {
+        return services.find(ServiceComponentRuntime.class)
+                .filter(components -> new OperationModules(services.bundles(), components).anyIsUnavailable())
+                .isPresent();
     }
 }

@@ -1,4 +1,4 @@
-package org.bowline.rest;
+package org.bowline.base.module;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,9 +11,9 @@ import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 
 /** The installed modules that can have operations. Thread-safe and non-blocking. */
-record OperationModules(BundleContext context, ServiceComponentRuntime components) {
+public record OperationModules(BundleContext context, ServiceComponentRuntime components) {
     /** Returns whether one of them is stopped or still starting, so that its operations cannot be found. */
-    boolean anyIsUnavailable() {
+    public boolean anyIsUnavailable() {
         return Stream.of(context.getBundles()).anyMatch(OperationModules::isStoppedProvider)
                 || components.getComponentDescriptionDTOs().stream().anyMatch(this::isWaitingProvider);
     }
