@@ -47,6 +47,8 @@ class CompletionSlowIT {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("screen").toFile());
         builder.environment().putAll(Map.of("HOME", directory.toString(), "BOWLINE", BOWLINE.toString()));
+        builder.environment()
+                .put("HISTFILE", "/dev/null"); // bash writes it after script has exited, during the cleanup
         Process process = builder.start();
         try (Writer keyboard = process.outputWriter(StandardCharsets.UTF_8)) {
             enter(keyboard, setup + "; bowline() { echo \"$*\" >received; }; bowline ready", received, "ready");
