@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.plan.Approval;
 import org.bowline.pairing.join.LinkClientChannel;
+import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,24 @@ class CopiedHostTest extends TwoHosts {
         }
 
         assertThat(a.state()).isEqualTo(before);
+    }
+
+    @Test
+    void aHostThatRetriesIsNoCopyThoughItsReportFromAnEarlierLinkIsStillThere() throws IOException {
+        PairingToken token = Joiner.read(a.lead());
+        try (LinkClientChannel lost = LinkClientChannel.dial(b.services(), token)) {
+            lost.hello(false);
+            lost.prove(Map.of());
+        }
+        String earlier = "{\"id\":\"" + a.group.view().id() + "\",\"generation\":1,\"revision\":1}";
+        b.presence.publish(GroupReport.KEY, earlier.getBytes(StandardCharsets.US_ASCII));
+
+        try (LinkClientChannel retry = LinkClientChannel.dial(b.services(), token)) {
+            assertThat(retry.hello(false).outcomes())
+                    .extracting(PairingMessages.Outcome::refusal)
+                    .doesNotContain(Refusal.HOST_COPIED.code());
+            assertThat(retry.prove(Map.of()).groupId()).isEqualTo(a.group.view().id());
+        }
     }
 
     @Test
