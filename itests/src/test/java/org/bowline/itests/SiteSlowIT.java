@@ -155,45 +155,9 @@ class SiteSlowIT {
         assertThat(apply(5, pack(8, "", " --have " + receipt))).contains("receipt of gamma");
     }
 
+    /** Runs before the update, because a module that stops just after an update causes a rollback. */
     @Test
     @Order(5)
-    void theOperationAndItsCommandContinueAfterAnUpdateOfTheAgent() throws Exception {
-        AgentCopy next = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT_AGENT), NEXT_AGENT);
-        Path second = pack(2, "releases: [" + site.releases().agent(next, NEXT_AGENT, 2) + "]", "");
-
-        assertThat(apply(0, second + " --set server=192.0.2.9")).contains("The agent is restarting");
-
-        assertThat(site.versionMismatch("org.bowline.api", NEXT_AGENT)).isEmpty();
-        assertThat(leader.rest().get("/config/bowline.ntp").toString()).contains("192.0.2.9");
-        assertThat(apply(0, "ferry:2")).contains("already matches");
-        assertThat(apply(5, "ferry:1")).contains("ferry 2 has been applied");
-    }
-
-    @Test
-    @Order(6)
-    void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
-        JsonNode schema =
-                new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");
-
-        Map<String, Set<String>> actual = new TreeMap<>();
-        for (JsonNode setting : leader.rest().get("/config").path("items")) {
-            if (setting.path("scope").asText().equals("site")) {
-                actual.put(
-                        setting.path("pid").asText(),
-                        new TreeSet<>(setting.path("fields").findValuesAsText("id")));
-            }
-        }
-        Map<String, Set<String>> described = new TreeMap<>(Map.of("bowline.backup", fields(schema.path("backup"))));
-        schema.at("/settings/properties").forEachEntry((pid, setting) -> {
-            if (setting.has("properties")) {
-                described.put(pid, fields(setting));
-            }
-        });
-        assertThat(described).isEqualTo(actual);
-    }
-
-    @Test
-    @Order(7)
     void theOperationIsUnavailableAndNotUnknownWhileItsModuleIsStopped() throws Exception {
         String id = leader.rest().get("/site/apply").at("/last/operation").asText();
         String path = "/operations/" + id;
@@ -222,6 +186,43 @@ class SiteSlowIT {
 
     private static int status(String path) throws IOException {
         return leader.rest().send("GET", path, BodyPublishers.noBody()).status();
+    }
+
+    @Test
+    @Order(6)
+    void theOperationAndItsCommandContinueAfterAnUpdateOfTheAgent() throws Exception {
+        AgentCopy next = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT_AGENT), NEXT_AGENT);
+        Path second = pack(2, "releases: [" + site.releases().agent(next, NEXT_AGENT, 2) + "]", "");
+
+        assertThat(apply(0, second + " --set server=192.0.2.9")).contains("The agent is restarting");
+
+        assertThat(site.versionMismatch("org.bowline.api", NEXT_AGENT)).isEmpty();
+        assertThat(leader.rest().get("/config/bowline.ntp").toString()).contains("192.0.2.9");
+        assertThat(apply(0, "ferry:2")).contains("already matches");
+        assertThat(apply(5, "ferry:1")).contains("ferry 2 has been applied");
+    }
+
+    @Test
+    @Order(7)
+    void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
+        JsonNode schema =
+                new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");
+
+        Map<String, Set<String>> actual = new TreeMap<>();
+        for (JsonNode setting : leader.rest().get("/config").path("items")) {
+            if (setting.path("scope").asText().equals("site")) {
+                actual.put(
+                        setting.path("pid").asText(),
+                        new TreeSet<>(setting.path("fields").findValuesAsText("id")));
+            }
+        }
+        Map<String, Set<String>> described = new TreeMap<>(Map.of("bowline.backup", fields(schema.path("backup"))));
+        schema.at("/settings/properties").forEachEntry((pid, setting) -> {
+            if (setting.has("properties")) {
+                described.put(pid, fields(setting));
+            }
+        });
+        assertThat(described).isEqualTo(actual);
     }
 
     private static Set<String> fields(JsonNode setting) {
