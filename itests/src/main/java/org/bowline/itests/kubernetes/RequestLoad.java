@@ -34,6 +34,8 @@ public final class RequestLoad implements AutoCloseable {
     private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
     private final AtomicInteger requests = new AtomicInteger();
     private final Duration timeout;
+    private long lastTick = System.nanoTime(); // used only by the timer
+    private volatile long longestPause; // nanoseconds
 
     /** A failed request, with the time at which it started. */
     public record Failure(Instant start, String reason) {
@@ -52,8 +54,20 @@ public final class RequestLoad implements AutoCloseable {
     public RequestLoad(String address, int port, Duration timeout) {
         this.timeout = timeout;
         // A fixed rate would send a burst after each pause of this JVM, and overflow the servers' listen queues.
-        var unused = timer.scheduleWithFixedDelay(
-                () -> senders.execute(() -> send(address, port)), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var unused =
+                timer.scheduleWithFixedDelay(() -> tick(address, port), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void tick(String address, int port) {
+        long now = System.nanoTime();
+        longestPause = Math.max(longestPause, now - lastTick);
+        lastTick = now;
+        senders.execute(() -> send(address, port));
+    }
+
+    /** The longest time between two requests. If it exceeds the timeout, this JVM or the whole machine was paused. */
+    public Duration longestPause() {
+        return Duration.ofNanos(longestPause);
     }
 
     /** Sends one request and returns the response body. */

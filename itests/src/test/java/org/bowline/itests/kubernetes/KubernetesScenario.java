@@ -152,7 +152,7 @@ abstract class KubernetesScenario {
         }
         assertThat(load.requests()).isPositive();
         assertThat(load.failures())
-                .as("failures among %d requests", load.requests())
+                .as("failures among %d requests, sent at most %s apart", load.requests(), load.longestPause())
                 .isEmpty();
     }
 
