@@ -11,6 +11,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupReport;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.plan.Approval;
+import org.bowline.base.json.Json;
 import org.bowline.pairing.join.LinkClientChannel;
 import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.wire.PairingMessages;
@@ -21,8 +22,7 @@ class CopiedHostTest extends TwoHosts {
     @Test
     void aCopyOfAMemberCannotLink() throws IOException {
         b.link(a.lead());
-        String reportedGroup = "{\"id\":\"" + b.group.view().id() + "\",\"generation\":1,\"revision\":1}";
-        b.presence.publish(GroupReport.KEY, reportedGroup.getBytes(StandardCharsets.US_ASCII));
+        reportRevision(linkNumber());
         String before = a.state();
 
         try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {
@@ -35,14 +35,21 @@ class CopiedHostTest extends TwoHosts {
     }
 
     @Test
-    void aHostThatRetriesIsNoCopyThoughItsReportFromAnEarlierLinkIsStillThere() throws IOException {
-        PairingToken token = Joiner.read(a.lead());
-        try (LinkClientChannel lost = LinkClientChannel.dial(b.services(), token)) {
-            lost.hello(false);
-            lost.prove(Map.of());
+    void aCopyCannotReplaceALinkThatIsNotConfirmedYet() throws IOException {
+        admitWithoutConfirmation();
+        reportRevision(linkNumber());
+
+        try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {
+            assertThat(copy.hello(false).outcomes())
+                    .extracting(PairingMessages.Outcome::refusal)
+                    .contains(Refusal.HOST_COPIED.code());
         }
-        String earlier = "{\"id\":\"" + a.group.view().id() + "\",\"generation\":1,\"revision\":1}";
-        b.presence.publish(GroupReport.KEY, earlier.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void aHostThatRetriesIsNoCopyThoughItsReportFromAnEarlierLinkIsStillThere() throws IOException {
+        PairingToken token = admitWithoutConfirmation();
+        reportRevision(linkNumber() - 1);
 
         try (LinkClientChannel retry = LinkClientChannel.dial(b.services(), token)) {
             assertThat(retry.hello(false).outcomes())
@@ -65,5 +72,25 @@ class CopiedHostTest extends TwoHosts {
                 .isEqualTo(Refusal.HOST_COPIED);
 
         assertThat(a.state() + b.state()).isEqualTo(before);
+    }
+
+    /** Returns the token that host b has used. */
+    private PairingToken admitWithoutConfirmation() throws IOException {
+        PairingToken token = Joiner.read(a.lead());
+        try (LinkClientChannel lost = LinkClientChannel.dial(b.services(), token)) {
+            lost.hello(false);
+            lost.prove(Map.of());
+        }
+        return token;
+    }
+
+    private long linkNumber() {
+        return a.group.view().member(b.group.view().self()).orElseThrow().link();
+    }
+
+    /** Makes host b report that it is in the leader's group. */
+    private void reportRevision(long revision) throws IOException {
+        GroupReport report = new GroupReport(a.group.view().id(), 1, revision);
+        b.presence.publish(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(report));
     }
 }

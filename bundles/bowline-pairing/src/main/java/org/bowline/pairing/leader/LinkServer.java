@@ -248,13 +248,11 @@ public final class LinkServer {
 
         /**
          * Detects a copied key. The joining host is not linked yet, so an active member with the same key must be a
-         * different machine. A member that has not confirmed its link may be this host, which is retrying: for some
-         * seconds after an unlink, its last presence report still names this group.
+         * different machine.
          */
         private Check checkUniqueKey(GroupView view) {
             Optional<HostFacts> other = view.member(peer)
-                    .filter(member -> facts.get(PairingSliceValue.joining(peer)).isEmpty())
-                    .filter(member -> services.groups().follows(peer, view.id()))
+                    .filter(member -> services.groups().followsSinceAdmission(member, view.id()))
                     .map(Member::facts);
             return LinkRules.check(
                     "Unique host key",

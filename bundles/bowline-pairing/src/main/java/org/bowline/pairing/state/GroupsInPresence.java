@@ -3,6 +3,7 @@ package org.bowline.pairing.state;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.group.GroupReport;
+import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -28,6 +29,17 @@ public record GroupsInPresence(Map<HostId, PresenceReport> reports) {
     public boolean follows(HostId host, String group) {
         return reachable(host)
                 && of(host).filter(reportedGroup -> reportedGroup.id().equals(group))
+                        .isPresent();
+    }
+
+    /**
+     * Like {@link #follows}, but ignores a report from an earlier membership. Such a report can still be present for
+     * some seconds if a host is unlinked and admitted again.
+     */
+    public boolean followsSinceAdmission(Member member, String group) {
+        return follows(member.id(), group)
+                && of(member.id())
+                        .filter(report -> report.revision() >= member.link())
                         .isPresent();
     }
 
