@@ -164,7 +164,7 @@ class SiteSlowIT {
 
         run(0, "", "bundle:stop org.bowline.site");
         assertThat(status(path)).isEqualTo(503);
-        assertThat(Shell.run(leader, "", "op:status", id).errors()).contains("Try again");
+        assertThat(Shell.run(leader, "", "op:status", id).errors()).contains(id, "Try again");
         assertThat(run(0, "", "op:list")).contains("not listed");
         run(0, "", "bundle:restart org.bowline.rest"); // it has now never seen the module, as after a start
         Site.await("REST is back", Site.TIMEOUT, SiteSlowIT::isServing);

@@ -30,7 +30,9 @@ record OperationLookup(ServiceLookup services) {
                 .findFirst()
                 .orElseThrow(() -> incomplete
                         ? new RefusedException(
-                                Refusal.STARTING, "The module that runs this operation may be unavailable")
+                                Refusal.STARTING,
+                                "No running module has an operation with the id " + id
+                                        + ", but a module is stopped or starting")
                         : new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
     }
 

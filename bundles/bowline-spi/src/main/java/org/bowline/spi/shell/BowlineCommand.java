@@ -83,13 +83,16 @@ public abstract class BowlineCommand implements Action {
             if (e.refusal() == Refusal.FORBIDDEN) {
                 client().onForbidden(e);
             }
-            out.refused(
-                    e.refusal() == Refusal.STARTING
-                            ? StartupProblem.refusal(services().installer(), "The service behind this command")
-                            : e);
+            out.refused(e.refusal() == Refusal.STARTING ? withCause(e) : e);
             Process.Utils.current().error(e.refusal().exitCode());
         }
         return null;
+    }
+
+    /** Replaces the refusal if the installer knows why a module is unavailable. */
+    private RefusedException withCause(RefusedException unavailable) {
+        RefusedException cause = StartupProblem.refusal(services().installer(), "The service behind this command");
+        return cause.refusal() == Refusal.STARTING ? unavailable : cause;
     }
 
     /** Returns the role that a command class declares with {@link RequiresRole}, or admin if it declares none. */
@@ -137,7 +140,7 @@ public abstract class BowlineCommand implements Action {
         return services()
                 .find(type)
                 .orElseThrow(() ->
-                        new RefusedException(Refusal.STARTING, "A service that this command needs is unavailable."));
+                        new RefusedException(Refusal.STARTING, "The service behind this command is not available yet"));
     }
 
     /**
