@@ -197,8 +197,10 @@ final class StepPlanner {
 
     private void refuse(Target target, Plan.Missing missing) {
         Reason reason = missing.reason();
-        String prefix = target.name() + ": "; // some refusals of a setting already have it
-        String detail = reason.detail().startsWith(prefix) ? reason.detail() : prefix + reason.detail();
+        String prefix = target.name() + ": ";
+        boolean namesTarget =
+                reason.detail().startsWith(prefix) || reason.detail().endsWith(" named " + target.name());
+        String detail = namesTarget ? reason.detail() : prefix + reason.detail();
         plan.missing(missing.host(), new Reason(reason.refusal(), detail));
     }
 

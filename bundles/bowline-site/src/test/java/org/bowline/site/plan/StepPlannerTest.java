@@ -88,6 +88,15 @@ class StepPlannerTest {
     }
 
     @Test
+    void aRefusalOfAnUnknownTargetNamesItOnce() throws IOException {
+        first.refusal = Optional.of(new Reason(Refusal.SETTING_UNKNOWN, "There is no setting named first"));
+
+        steps();
+
+        assertThat(plan.build().refused()).map(Reason::detail).contains("There is no setting named first");
+    }
+
+    @Test
     void theSameRefusalCountsIfNoEarlierStepChangesAnything() throws IOException {
         first.current = "1";
         second.refusal = Optional.of(new Reason(Refusal.NO_CLUSTER, "No cluster"));
