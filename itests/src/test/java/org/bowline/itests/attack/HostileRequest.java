@@ -1,6 +1,7 @@
 package org.bowline.itests.attack;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -21,13 +22,16 @@ final class HostileRequest implements AutoCloseable {
 
     private static final int TIMEOUT = 45_000; // ms; after 60 s, the idle timeout would hide a blocked server
 
+    /** Differs from the address of well-behaved clients, because connections are limited per address. */
+    private static final String SOURCE = "127.0.0.66";
+
     private final Socket tcp;
     private final Socket tls;
 
     /** Connects, and sends the headers. */
     HostileRequest(Target target, long length, String... headers) throws IOException {
         AgentFiles agent = target.agent().files();
-        tcp = new Socket(agent.ip(), agent.ui());
+        tcp = new Socket(agent.ip(), agent.ui(), InetAddress.getByName(SOURCE), 0);
         tcp.setSoTimeout(TIMEOUT);
         tcp.setTcpNoDelay(true);
         tls = Rest.trusting().getSocketFactory().createSocket(tcp, agent.ip(), agent.ui(), true);

@@ -3,6 +3,7 @@ package org.bowline.itests.attack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Shell;
@@ -221,10 +223,19 @@ class RouteAttackSlowIT {
         }
     }
 
+    /** Retries, because the agent refuses an address that has reached its limit of connections within a second. */
     private HostileRequest hold(Target route, long length) throws IOException {
-        HostileRequest request = new HostileRequest(route, length, route.authorization());
-        held.add(request);
-        return request;
+        Site.await("the agent accepts " + route, Site.TIMEOUT, () -> tryToHold(route, length));
+        return held.get(held.size() - 1);
+    }
+
+    private boolean tryToHold(Target route, long length) throws IOException {
+        try {
+            held.add(new HostileRequest(route, length, route.authorization()));
+            return true;
+        } catch (SocketException | SSLException refused) {
+            return false;
+        }
     }
 
     /** Ends the stalled requests, and waits until the next attack will be admitted. */
