@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
@@ -13,8 +14,10 @@ import org.bowline.api.peers.Presence;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.json.Json;
 import org.bowline.pairing.join.LinkClientChannel;
+import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.wire.PairingMessages;
+import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 
 /** Tests a machine that has a member's key because its disk was copied from that member. */
@@ -44,6 +47,23 @@ class CopiedHostTest extends TwoHosts {
                     .extracting(PairingMessages.Outcome::refusal)
                     .contains(Refusal.HOST_COPIED.code());
         }
+    }
+
+    @Test
+    void aCopyIsRefusedBeforeTheOriginalHasReportedAnything() throws IOException {
+        admitWithoutConfirmation();
+
+        assertThat(refusalsFromAnotherAddress()).contains(Refusal.HOST_COPIED.code());
+    }
+
+    @Test
+    void aMemberThatNoLongerAnswersAtItsOldAddressIsNoCopy() throws IOException {
+        admitWithoutConfirmation();
+        a.beforeDialling = () -> {
+            throw new IOException("No route to host");
+        };
+
+        assertThat(refusalsFromAnotherAddress()).doesNotContain(Refusal.HOST_COPIED.code());
     }
 
     @Test
@@ -82,6 +102,26 @@ class CopiedHostTest extends TwoHosts {
             lost.prove(Map.of());
         }
         return token;
+    }
+
+    /** Host b still listens at its first address, where it plays the original. */
+    private List<String> refusalsFromAnotherAddress() throws IOException {
+        PairingServices original = b.services();
+        PairingServices elsewhere = new PairingServices(
+                b.identity,
+                TestHost.linkable("b", data.resolve("copy"), lan.network.reserve()),
+                b.group,
+                original.peers(),
+                b.presence,
+                b.audit,
+                b.time,
+                b.time::nanos,
+                () -> false);
+        try (LinkClientChannel other = LinkClientChannel.dial(elsewhere, Joiner.read(a.token()))) {
+            return other.hello(false).outcomes().stream()
+                    .map(PairingMessages.Outcome::refusal)
+                    .toList();
+        }
     }
 
     private long linkNumber() {

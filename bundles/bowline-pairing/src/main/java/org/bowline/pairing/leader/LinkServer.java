@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,9 @@ public final class LinkServer {
 
     /** The total timeout for connecting back to the joining host, across all of its endpoints. */
     public static final Duration CONNECT_BACK_TIMEOUT = Duration.ofSeconds(3);
+
+    /** The total timeout for connecting to a member that has the joining host's key. */
+    private static final Duration ORIGINAL_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
     private static final int MAX_ENDPOINTS = 8;
@@ -252,7 +256,8 @@ public final class LinkServer {
          */
         private Check checkUniqueKey(GroupView view) {
             Optional<HostFacts> other = view.member(peer)
-                    .filter(member -> services.groups().followsSinceAdmission(member, view.id()))
+                    .filter(member ->
+                            services.groups().followsSinceAdmission(member, view.id()) || answersElsewhere(member))
                     .map(Member::facts);
             return LinkRules.check(
                     "Unique host key",
@@ -260,6 +265,21 @@ public final class LinkServer {
                             .orElse("yes"),
                     other.isEmpty(),
                     Refusal.HOST_COPIED);
+        }
+
+        /**
+         * Whether the member answers at an endpoint that the joining host does not have. This finds an original that
+         * has only just linked, and has not reported its presence yet. If the two share an endpoint, they may be one
+         * machine.
+         */
+        private boolean answersElsewhere(Member member) {
+            List<Endpoint> known = member.facts().endpoints();
+            if (!Collections.disjoint(known, hello.facts().endpoints())) {
+                return false;
+            }
+            Optional<Channel> reached = new EndpointDialler(services, peer).open(known, ORIGINAL_TIMEOUT);
+            reached.ifPresent(Channel::close);
+            return reached.isPresent();
         }
 
         private void link(Duration left, PasswordProof mac) throws IOException {
