@@ -13,6 +13,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView.Operation;
+import org.bowline.api.plan.Approval;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,17 @@ class LeaderRediscoveryTest {
         Operation rediscovery = b.link(token);
 
         assertThat(rediscovery.reason().orElseThrow().refusal()).isEqualTo(Refusal.LEADER_UNREACHABLE);
+    }
+
+    @Test
+    void rediscoveryFailsIfTheLeaderHasRemovedThisHost() throws IOException {
+        String token = a.lead();
+        b.group.loseLeader(LOST);
+        a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
+
+        Operation rediscovery = b.link(token);
+
+        assertThat(rediscovery.reason().orElseThrow().refusal().code()).isEqualTo("host-removed");
     }
 
     private RefusalType refusal(String token) {

@@ -4,15 +4,19 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.transport.Channel;
+import org.bowline.pairing.membership.MembershipQuery;
 import org.bowline.pairing.state.LinkEligibility;
 import org.bowline.pairing.state.LinkRules;
 import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.token.PairingToken;
+import org.bowline.pairing.wire.PairingCall;
 
 /**
  * Reconnects a follower to a lost leader, for example after both hosts got new addresses. The operator pastes one of
@@ -20,6 +24,12 @@ import org.bowline.pairing.token.PairingToken;
  * address. Nothing else changes, and the token is not consumed.
  */
 final class LeaderRediscovery {
+    private static final RefusalType REMOVED = RefusalType.of(
+            "host-removed",
+            409,
+            "The leader has removed this host",
+            "Wait until this host shows that it is unlinked, which takes up to a minute. Then link it again.");
+
     private final PairingServices services;
     private final LinkEligibility eligibility;
 
@@ -48,11 +58,23 @@ final class LeaderRediscovery {
     /**
      * Connects to the leader at the addresses in its token.
      *
-     * @throws RefusedException {@code LEADER_UNREACHABLE} or {@code WRONG_KEY}
+     * @throws RefusedException {@code LEADER_UNREACHABLE}, {@code WRONG_KEY}, {@code PAIRING_INTERRUPTED}, or
+     *     {@code host-removed} if the leader has removed this host
      */
     Endpoint find(PairingToken token) throws IOException {
+        GroupView view = services.group().view();
         try (Channel channel = LinkClientChannel.open(services, token)) {
-            return channel.remote();
+            Endpoint endpoint = channel.remote();
+            MembershipStatus status = new PairingCall(() -> channel).membership(view.id());
+            if (MembershipQuery.wasRemoved(view, status, services.group().isRestoring())) {
+                throw new RefusedException(
+                        REMOVED, view.name(token.issuer()) + " no longer lists this host as a member");
+            }
+            return endpoint;
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            throw RetryPolicy.interrupted(e);
         }
     }
 

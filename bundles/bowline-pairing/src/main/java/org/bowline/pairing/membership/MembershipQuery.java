@@ -116,7 +116,8 @@ public final class MembershipQuery {
         if (status.successor() != null) {
             return acceptTakeover(status.successor(), by);
         }
-        if (!view.voters().contains(by) || !wasRemoved(view, status)) {
+        if (!view.voters().contains(by)
+                || !wasRemoved(view, status, services.group().isRestoring())) {
             return false;
         }
         leaving.leaveAfterRemoval(view);
@@ -138,10 +139,9 @@ public final class MembershipQuery {
      * host's link. A membership with a newer link number also counts as a removal, but only if this host was restored
      * from a backup; any other host may simply not have received its own link entry yet.
      */
-    private boolean wasRemoved(GroupView view, MembershipStatus status) {
+    public static boolean wasRemoved(GroupView view, MembershipStatus status, boolean restoring) {
         long link = view.member(view.self()).map(Member::link).orElse(0L);
-        boolean restored = status.state() == MembershipStatus.State.MEMBER
-                && services.group().isRestoring();
+        boolean restored = status.state() == MembershipStatus.State.MEMBER && restoring;
         return (status.state() == MembershipStatus.State.OUT || restored)
                 && view.id().equals(status.groupId())
                 && status.revision() > link;
