@@ -338,7 +338,11 @@ public enum Refusal implements RefusalType {
             "Send the body without pauses, and reduce the number of concurrent requests."),
     NOT_FOUND(404, 4, "Not found", "Check the name, id or path."),
     METHOD_NOT_ALLOWED(405, 2, "Method not allowed", "See openapi.json for the supported methods."),
-    STARTING(503, 7, "A module is starting", "Try again in a few seconds."),
+    STARTING(
+            503,
+            7,
+            "A module is starting or stopped",
+            "Try again in a few seconds. If that does not help, run 'bowline diag:modules'."),
     CANNOT_START(
             503,
             7,

@@ -106,7 +106,7 @@ public final class OperationsRoutes implements Routes {
             return found.get();
         }
         if (System.nanoTime() - replacedBy < 0 || installedModuleIsUnavailable.getAsBoolean()) {
-            throw new RefusedException(Refusal.STARTING, "The module that runs this operation may be unavailable");
+            throw new RefusedException(Refusal.STARTING, "No running module has an operation with the id " + id);
         }
         return lookUp(id) // its module may have just finished starting
                 .orElseThrow(() -> new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id));

@@ -29,10 +29,7 @@ record OperationLookup(ServiceLookup services) {
         return all().filter(found -> found.operation().id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> incomplete
-                        ? new RefusedException(
-                                Refusal.STARTING,
-                                "No running module has an operation with the id " + id
-                                        + ", but a module is stopped or starting")
+                        ? new RefusedException(Refusal.STARTING, "No running module has an operation with the id " + id)
                         : new RefusedException(Refusal.NOT_FOUND, "No operation has the id " + id + "; see op:list"));
     }
 
