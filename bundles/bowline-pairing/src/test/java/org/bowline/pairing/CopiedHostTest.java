@@ -10,6 +10,7 @@ import java.util.Map;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupReport;
+import org.bowline.api.identity.Endpoint;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.plan.Approval;
 import org.bowline.base.json.Json;
@@ -17,6 +18,8 @@ import org.bowline.pairing.join.LinkClientChannel;
 import org.bowline.pairing.state.PairingServices;
 import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.wire.PairingMessages;
+import org.bowline.testkit.LoopbackPeers;
+import org.bowline.testkit.MemoryTrust;
 import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +56,34 @@ class CopiedHostTest extends TwoHosts {
     void aCopyIsRefusedBeforeTheOriginalHasReportedAnything() throws IOException {
         admitWithoutConfirmation();
 
-        assertThat(refusalsFromAnotherAddress()).contains(Refusal.HOST_COPIED.code());
+        assertThat(refusalsOf(copyAt(lan.network.reserve()))).contains(Refusal.HOST_COPIED.code());
+    }
+
+    @Test
+    void aCopyIsRefusedThoughItSharesAnAddressWithTheOriginal() throws IOException {
+        Endpoint shared = lan.network.reserve();
+        b.describe(
+                b.host.facts().withEndpoints(List.of(b.host.facts().endpoints().get(0), shared)));
+        admitWithoutConfirmation();
+
+        assertThat(refusalsOf(copyAt(shared))).contains(Refusal.HOST_COPIED.code());
+    }
+
+    @Test
+    void aCopyThatPassedTheChecksBeforeTheOriginalWasAdmittedIsRefused() throws IOException {
+        Endpoint ofCopy = lan.network.reserve();
+        PairingToken token = Joiner.read(a.lead());
+        MemoryTrust trust = new MemoryTrust();
+        try (LoopbackPeers listener = new LoopbackPeers(lan.network.join(ofCopy, b.identity, trust), trust);
+                LinkClientChannel original = LinkClientChannel.dial(b.services(), token);
+                LinkClientChannel copy = LinkClientChannel.dial(copyAt(ofCopy), token)) {
+            listener.host(b.pairing());
+            original.hello(false);
+            copy.hello(false);
+            original.prove(Map.of());
+
+            assertThat(refusal(() -> copy.prove(Map.of()))).isEqualTo(Refusal.HOST_COPIED);
+        }
     }
 
     @Test
@@ -63,7 +93,7 @@ class CopiedHostTest extends TwoHosts {
             throw new IOException("No route to host");
         };
 
-        assertThat(refusalsFromAnotherAddress()).doesNotContain(Refusal.HOST_COPIED.code());
+        assertThat(refusalsOf(copyAt(lan.network.reserve()))).doesNotContain(Refusal.HOST_COPIED.code());
     }
 
     @Test
@@ -104,24 +134,26 @@ class CopiedHostTest extends TwoHosts {
         return token;
     }
 
-    /** Host b still listens at its first address, where it plays the original. */
-    private List<String> refusalsFromAnotherAddress() throws IOException {
-        PairingServices original = b.services();
-        PairingServices elsewhere = new PairingServices(
+    private List<String> refusalsOf(PairingServices host) throws IOException {
+        try (LinkClientChannel other = LinkClientChannel.dial(host, Joiner.read(a.token()))) {
+            return other.hello(false).outcomes().stream()
+                    .map(PairingMessages.Outcome::refusal)
+                    .toList();
+        }
+    }
+
+    /** Returns a machine with the key of host b, which still listens at its own address. */
+    private PairingServices copyAt(Endpoint... endpoints) {
+        return new PairingServices(
                 b.identity,
-                TestHost.linkable("b", data.resolve("copy"), lan.network.reserve()),
+                TestHost.linkable("b", data.resolve("copy"), endpoints),
                 b.group,
-                original.peers(),
+                b.services().peers(),
                 b.presence,
                 b.audit,
                 b.time,
                 b.time::nanos,
                 () -> false);
-        try (LinkClientChannel other = LinkClientChannel.dial(elsewhere, Joiner.read(a.token()))) {
-            return other.hello(false).outcomes().stream()
-                    .map(PairingMessages.Outcome::refusal)
-                    .toList();
-        }
     }
 
     private long linkNumber() {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -269,15 +268,14 @@ public final class LinkServer {
 
         /**
          * Whether the member answers at an endpoint that the joining host does not have. This finds an original that
-         * has only just linked, and has not reported its presence yet. If the two share an endpoint, they may be one
-         * machine.
+         * has only just linked, and has not reported its presence yet.
          */
         private boolean answersElsewhere(Member member) {
-            List<Endpoint> known = member.facts().endpoints();
-            if (!Collections.disjoint(known, hello.facts().endpoints())) {
-                return false;
-            }
-            Optional<Channel> reached = new EndpointDialler(services, peer).open(known, ORIGINAL_TIMEOUT);
+            List<Endpoint> elsewhere = member.facts().endpoints().stream()
+                    .filter(endpoint -> !hello.facts().endpoints().contains(endpoint))
+                    .limit(MAX_ENDPOINTS)
+                    .toList();
+            Optional<Channel> reached = new EndpointDialler(services, peer).open(elsewhere, ORIGINAL_TIMEOUT);
             reached.ifPresent(Channel::close);
             return reached.isPresent();
         }
@@ -293,6 +291,8 @@ public final class LinkServer {
             PairingMessages.Prove prove = stream.body(envelope, PairingMessages.Prove.class);
             Invitation invitation;
             synchronized (admitting) {
+                // Check again, because another machine with this key may have been admitted since the welcome.
+                RefusedException.throwIf(checkUniqueKey(services.group().view()).failed());
                 invitation = membership(prove);
             }
             stream.send("admitted", new PairingMessages.Admitted(invitation), mac);
