@@ -95,6 +95,20 @@ class LeaderRediscoveryTest {
         assertThat(rediscovery.reason().orElseThrow().refusal().code()).isEqualTo("host-removed");
     }
 
+    @Test
+    void rediscoveryFailsIfTheLeaderHasLostItsGroup() throws IOException {
+        b.group.loseLeader(LOST);
+        a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
+        TestAgent c = lan.host("c");
+        a.group.follow(c.group.invitation(c.id())); // only a follower can leave its group
+        a.group.leave();
+
+        Operation rediscovery = b.link(a.lead());
+
+        assertThat(rediscovery.status()).isEqualTo(Status.FAILED);
+        assertThat(rediscovery.reason().orElseThrow().refusal().code()).isEqualTo("leader-in-other-group");
+    }
+
     private RefusalType refusal(String token) {
         return catchThrowableOfType(RefusedException.class, () -> b.pairing().link(token, TestAgent.OPERATOR))
                 .refusal();

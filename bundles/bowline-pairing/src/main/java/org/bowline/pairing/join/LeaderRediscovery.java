@@ -29,6 +29,11 @@ final class LeaderRediscovery {
             409,
             "The leader has removed this host",
             "Wait until this host shows that it is unlinked, which takes up to a minute. Then link it again.");
+    private static final RefusalType OTHER_GROUP = RefusalType.of(
+            "leader-in-other-group",
+            409,
+            "The leader is no longer in this host's group",
+            "If this host still shows that it is linked, unlink it. Then link it again.");
 
     private final PairingServices services;
     private final LinkEligibility eligibility;
@@ -58,8 +63,9 @@ final class LeaderRediscovery {
     /**
      * Connects to the leader at the addresses in its token.
      *
-     * @throws RefusedException {@code LEADER_UNREACHABLE}, {@code WRONG_KEY}, {@code PAIRING_INTERRUPTED}, or
-     *     {@code host-removed} if the leader has removed this host
+     * @throws RefusedException {@code LEADER_UNREACHABLE}, {@code WRONG_KEY}, {@code PAIRING_INTERRUPTED},
+     *     {@code host-removed} if the leader has removed this host, or {@code leader-in-other-group} if it does not
+     *     know this host's group
      */
     Endpoint find(PairingToken token) throws IOException {
         GroupView view = services.group().view();
@@ -69,6 +75,10 @@ final class LeaderRediscovery {
             if (MembershipQuery.wasRemoved(view, status, services.group().isRestoring())) {
                 throw new RefusedException(
                         REMOVED, view.name(token.issuer()) + " no longer lists this host as a member");
+            }
+            if (status.state() == MembershipStatus.State.OTHER_GROUP) {
+                throw new RefusedException(
+                        OTHER_GROUP, "The host at " + endpoint + " does not know the group " + view.id());
             }
             return endpoint;
         } catch (RefusedException e) {
