@@ -15,12 +15,18 @@ import org.bowline.api.identity.JoinConfig;
 public final class TestHost implements Host {
     private final Path data;
     private final String given;
-    private final String bootId = UUID.randomUUID().toString();
+    private final String bootId;
     private volatile HostFacts facts;
     private volatile Optional<JoinConfig> join = Optional.empty();
 
     public TestHost(Path data, HostFacts facts) {
+        this(data, facts, UUID.randomUUID().toString());
+    }
+
+    /** Creates a host with the given {@link #bootId}. */
+    public TestHost(Path data, HostFacts facts, String bootId) {
         this.data = data;
+        this.bootId = bootId;
         this.given = facts.name();
         this.facts = facts;
     }

@@ -103,6 +103,10 @@ final class PairingHandler {
                 }
                 stream.send(PairingMessages.MEMBERSHIP, group.membershipStatus(peer, request.group()));
             }
+            case PairingMessages.BOOT_ID ->
+                stream.send(
+                        PairingMessages.BOOT_ID,
+                        new PairingMessages.BootId(services.host().bootId()));
             default -> throw new IOException("unknown message kind " + first.kind());
         }
     }

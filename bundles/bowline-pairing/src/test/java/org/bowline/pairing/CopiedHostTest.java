@@ -87,6 +87,36 @@ class CopiedHostTest extends TwoHosts {
     }
 
     @Test
+    void aCopyIsRefusedThoughItAdvertisesOnlyTheOriginalsAddress() throws IOException {
+        admitWithoutConfirmation();
+
+        assertThat(refusalsOf(copyAt(b.host.facts().endpoints().get(0)))).contains(Refusal.HOST_COPIED.code());
+    }
+
+    @Test
+    void aHostThatStillListensAtAnAddressThatItNoLongerAdvertisesIsNoCopy() throws IOException {
+        admitWithoutConfirmation();
+
+        assertThat(refusalsOf(originalAt(lan.network.reserve()))).doesNotContain(Refusal.HOST_COPIED.code());
+    }
+
+    @Test
+    void theLeaderDoesNotLookForTheOriginalAgainWhileOtherHostsWaitForAdmission() throws IOException {
+        Endpoint dead = lan.network.reserve();
+        Endpoint own = b.host.facts().endpoints().get(0);
+        b.describe(b.host.facts().withEndpoints(List.of(own, dead)));
+        PairingToken token = admitWithoutConfirmation();
+
+        try (LinkClientChannel retry = LinkClientChannel.dial(originalAt(own), token)) {
+            retry.hello(false);
+            assertThat(a.limits.remove(dead)).isNotNull();
+            retry.prove(Map.of());
+        }
+
+        assertThat(a.limits).doesNotContainKey(dead);
+    }
+
+    @Test
     void aMemberThatNoLongerAnswersAtItsOldAddressIsNoCopy() throws IOException {
         admitWithoutConfirmation();
         a.beforeDialling = () -> {
@@ -144,9 +174,18 @@ class CopiedHostTest extends TwoHosts {
 
     /** Returns a machine with the key of host b, which still listens at its own address. */
     private PairingServices copyAt(Endpoint... endpoints) {
+        return withKeyOfB(TestHost.linkable("b", data.resolve("copy"), endpoints));
+    }
+
+    /** Returns host b as it would describe itself with other addresses, which the leader does not know yet. */
+    private PairingServices originalAt(Endpoint... endpoints) {
+        return withKeyOfB(new TestHost(b.host.data(), TestHost.linkableFacts("b", endpoints), b.host.bootId()));
+    }
+
+    private PairingServices withKeyOfB(TestHost host) {
         return new PairingServices(
                 b.identity,
-                TestHost.linkable("b", data.resolve("copy"), endpoints),
+                host,
                 b.group,
                 b.services().peers(),
                 b.presence,

@@ -59,6 +59,7 @@ class PairFuzzTest {
 
             Fuzz.feed(body -> reader.read(framed("hello", body)), hello);
             Fuzz.feed(body -> reader.read(framed("membership", body)), member);
+            Fuzz.feed(reader, framed("boot-id", body("{}")));
             Fuzz.feed(reader, framed("confirm", member), framed("leave", member), framed("takeover", takeover));
         }
     }

@@ -69,6 +69,7 @@ public final class LinkClientChannel implements Closeable {
                 token.group(),
                 nonce,
                 services.host().facts(),
+                services.host().bootId(),
                 preview,
                 token.isReusable() ? token.otp() : null);
         stream.send("hello", hello, mac);

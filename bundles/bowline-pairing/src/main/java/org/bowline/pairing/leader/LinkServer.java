@@ -34,6 +34,7 @@ import org.bowline.pairing.token.PairingToken;
 import org.bowline.pairing.token.TokenIssuer;
 import org.bowline.pairing.token.TokenIssuer.IssuedToken;
 import org.bowline.pairing.wire.EndpointDialler;
+import org.bowline.pairing.wire.PairingCall;
 import org.bowline.pairing.wire.PairingChannel;
 import org.bowline.pairing.wire.PairingMessages;
 import org.bowline.pairing.wire.PasswordProof;
@@ -54,7 +55,7 @@ public final class LinkServer {
     public static final Duration CONNECT_BACK_TIMEOUT = Duration.ofSeconds(3);
 
     /** The total timeout for connecting to a member that has the joining host's key. */
-    private static final Duration ORIGINAL_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration ORIGINAL_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
     private static final int MAX_ENDPOINTS = 8;
@@ -256,7 +257,7 @@ public final class LinkServer {
         private Check checkUniqueKey(GroupView view) {
             Optional<HostFacts> other = view.member(peer)
                     .filter(member ->
-                            services.groups().followsSinceAdmission(member, view.id()) || answersElsewhere(member))
+                            services.groups().followsSinceAdmission(member, view.id()) || anotherMachineAnswers(member))
                     .map(Member::facts);
             return LinkRules.check(
                     "Unique host key",
@@ -267,20 +268,27 @@ public final class LinkServer {
         }
 
         /**
-         * Whether the member answers at an endpoint that the joining host does not have. This finds an original that
-         * has only just linked, and has not reported its presence yet.
+         * Whether a machine other than the joining host answers at the member's endpoints. This finds an original that
+         * has only just linked, and has not reported its presence yet. Clones can share an address, so the endpoints
+         * that the joining host does not advertise are tried first.
          */
-        private boolean answersElsewhere(Member member) {
-            List<Endpoint> elsewhere = member.facts().endpoints().stream()
-                    .filter(endpoint -> !hello.facts().endpoints().contains(endpoint))
+        private boolean anotherMachineAnswers(Member member) {
+            List<Endpoint> endpoints = member.facts().endpoints().stream()
+                    .sorted(Comparator.comparing(hello.facts().endpoints()::contains))
                     .limit(MAX_ENDPOINTS)
                     .toList();
-            Optional<Channel> reached = new EndpointDialler(services, peer).open(elsewhere, ORIGINAL_TIMEOUT);
-            reached.ifPresent(Channel::close);
-            return reached.isPresent();
+            try {
+                PairingMessages.BootId answer = PairingCall.to(services, peer, endpoints, ORIGINAL_TIMEOUT)
+                        .bootId();
+                return !answer.equals(new PairingMessages.BootId(hello.bootId()));
+            } catch (IOException e) {
+                LOG.debug("No machine with the key of {} answers at its known endpoints", peer, e);
+                return false;
+            }
         }
 
         private void link(Duration left, PasswordProof mac) throws IOException {
+            long checkedLink = linkNumber();
             List<Check> checks = welcome(left, mac);
             incoming.checked(peer, checks);
             for (Check check : checks) {
@@ -289,12 +297,7 @@ public final class LinkServer {
             PairingMessages.Envelope envelope = stream.receive("prove");
             requireProof(envelope, mac);
             PairingMessages.Prove prove = stream.body(envelope, PairingMessages.Prove.class);
-            Invitation invitation;
-            synchronized (admitting) {
-                // Check again, because another machine with this key may have been admitted since the welcome.
-                RefusedException.throwIf(checkUniqueKey(services.group().view()).failed());
-                invitation = membership(prove);
-            }
+            Invitation invitation = admitUnlessCopied(prove, checkedLink);
             stream.send("admitted", new PairingMessages.Admitted(invitation), mac);
             LOG.info(
                     "Admitted {} ({}); waiting for its confirmation",
@@ -303,6 +306,29 @@ public final class LinkServer {
             String detail = hello.facts().name() + " at " + source + " was admitted"
                     + (secret == null ? "" : " with the join token " + hello.token());
             services.audit().record(AuditEvent.done(PairingServices.actor(peer), "link.admit", peer.value(), detail));
+        }
+
+        /**
+         * Checks the key again if it has been admitted since the last check, possibly for another machine. The check
+         * waits for the network, so it must not hold the lock.
+         */
+        private Invitation admitUnlessCopied(PairingMessages.Prove prove, long checkedLink) throws IOException {
+            long checked = checkedLink;
+            while (true) {
+                synchronized (admitting) {
+                    long current = linkNumber();
+                    if (current == checked) {
+                        return membership(prove);
+                    }
+                    checked = current;
+                }
+                RefusedException.throwIf(checkUniqueKey(services.group().view()).failed());
+            }
+        }
+
+        /** Returns the link number of the member that has the joining host's key, or 0 if there is none. */
+        private long linkNumber() {
+            return services.group().view().member(peer).map(Member::link).orElse(0L);
         }
 
         /**

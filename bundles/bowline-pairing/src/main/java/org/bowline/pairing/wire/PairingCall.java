@@ -3,6 +3,7 @@ package org.bowline.pairing.wire;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.identity.HostId;
@@ -52,6 +53,13 @@ public record PairingCall(Dialler dialler) {
                 new PairingMessages.MembershipRequest(group),
                 PairingMessages.MEMBERSHIP,
                 MembershipStatus.class);
+    }
+
+    /**
+     * Asks for the other host's {@link org.bowline.api.identity.Host#bootId}. Fails in the same way as {@link #send}.
+     */
+    public PairingMessages.BootId bootId() throws IOException {
+        return request(PairingMessages.BOOT_ID, Map.of(), PairingMessages.BOOT_ID, PairingMessages.BootId.class);
     }
 
     private <T> T request(String kind, Object body, String responseKind, Class<T> type) throws IOException {

@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A link consists of {@code hello} -> {@code welcome} (which does not consume the token), then {@code prove} ->
  * {@code admitted}. These four messages carry a {@link PasswordProof} MAC. The others ({@code confirm}, {@code leave},
- * {@code membership} and {@code takeover}) need no token, because they apply to the host that the channel's handshake
- * authenticated.
+ * {@code membership}, {@code boot-id} and {@code takeover}) need no token, because they apply to the hosts that the
+ * channel's handshake authenticated.
  */
 public final class PairingMessages {
 
     /** The message kind of both a membership request and its response. */
     public static final String MEMBERSHIP = "membership";
+
+    /** The message kind of both the request for a host's boot id and its response. */
+    public static final String BOOT_ID = "boot-id";
 
     private PairingMessages() {}
 
@@ -33,14 +36,21 @@ public final class PairingMessages {
     /**
      * Identifies the joining host and the token that it is using.
      *
+     * @param bootId distinguishes the joining host from another machine with the same key
      * @param secret the secret of a reusable token; null for a pairing token. It must be sent because the leader stores
      *     only its hash. The hash cannot serve as the password, because every member knows it.
      */
     public record Hello(
-            String token, String group, byte[] nonce, HostFacts facts, boolean looking, byte @Nullable [] secret) {
+            String token,
+            String group,
+            byte[] nonce,
+            HostFacts facts,
+            String bootId,
+            boolean looking,
+            byte @Nullable [] secret) {
         /** Returns a copy with its endpoints truncated to the maximum allowed for a member. */
         public Hello limitEndpoints() {
-            return new Hello(token, group, nonce, LinkRules.limitEndpoints(facts), looking, secret);
+            return new Hello(token, group, nonce, LinkRules.limitEndpoints(facts), bootId, looking, secret);
         }
     }
 
@@ -101,6 +111,9 @@ public final class PairingMessages {
 
     /** Asks whether the sender is a member of the group. The response is a {@link MembershipStatus}. */
     public record MembershipRequest(String group) {}
+
+    /** Identifies the current run of the responding agent. */
+    public record BootId(String id) {}
 
     /** Acknowledges that a message was processed. */
     public record Done(HostId by) {}
