@@ -2,18 +2,24 @@ package org.bowline.jointokens;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.Host;
 import org.bowline.api.identity.JoinConfig;
 import org.bowline.api.pairing.LinkParticipant;
+import org.bowline.api.pairing.LinkView;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.thread.Backoff;
 import org.bowline.base.thread.ReconcileLoop;
 import org.osgi.service.component.annotations.Activate;
@@ -94,6 +100,9 @@ public final class AutomaticJoin {
         if (!group.view().hasSingleMember() || pairing.leader().leading()) {
             return pairing.isConfirmed() ? finish() : ReconcileLoop.IDLE;
         }
+        if (wasRefusedAsCopy()) {
+            return giveUp();
+        }
         if (!mayBegin()) {
             return STARTING_INTERVAL;
         }
@@ -111,6 +120,33 @@ public final class AutomaticJoin {
         List<String> running =
                 participants.stream().map(LinkParticipant::module).toList();
         return running.containsAll(REQUIRED_PARTICIPANTS) || nanos.getAsLong() - startedAt > MODULE_TIMEOUT.toNanos();
+    }
+
+    private boolean wasRefusedAsCopy() {
+        Optional<Reason> last = pairing.link().last().flatMap(LinkView.Operation::reason);
+        return last.filter(reason -> reason.refusal() == Refusal.HOST_COPIED).isPresent()
+                || Files.exists(refusalMarker());
+    }
+
+    /** The name contains the host id, so that a clone tries again once it has its own key. */
+    private Path refusalMarker() {
+        return host.data().resolve("join-tokens/refused-" + group.view().self().value());
+    }
+
+    /** Stops trying, also after a restart. A clone would otherwise replace its original as soon as that is off. */
+    private Duration giveUp() {
+        LOG.warn(
+                "This host does not use its join token, because a linked host has the same key. {}",
+                Refusal.HOST_COPIED.fix());
+        Path marker = refusalMarker();
+        try {
+            Files.createDirectories(marker.getParent());
+            AtomicFiles.replace(marker, new byte[0]);
+            return ReconcileLoop.IDLE;
+        } catch (IOException e) {
+            LOG.warn("Cannot write {}; retrying", marker, e);
+            return MAX_PAUSE;
+        }
     }
 
     /** Marks the join as done. Also called if an operator has already linked this host or made it a leader. */

@@ -64,25 +64,44 @@ class JoinTokenTest {
     private Agent b;
 
     private final class Agent {
-        final TestIdentity identity = new TestIdentity();
-        final MemoryAudit audit = new MemoryAudit(identity.id());
+        final TestIdentity identity;
+        final MemoryAudit audit;
         final TestHost host;
         final MemoryGroup group;
-        final TokenPairing pairing;
+        final LoopbackPeers peers;
+        final MemoryPresence presence;
+        TokenPairing pairing;
         JoinTokens tokens;
 
         Agent(String name) throws IOException {
+            this(name, new TestIdentity());
+        }
+
+        Agent(String name, TestIdentity identity) throws IOException {
+            this.identity = identity;
+            audit = new MemoryAudit(identity.id());
             MemoryTrust trust = new MemoryTrust();
             Endpoint at = network.reserve();
             host = TestHost.linkable(name, data.resolve(name), at);
             group = new MemoryGroup(
                     world, new Member(identity.id(), identity.key(), host.facts(), 0), trust, identity::sign);
-            LoopbackPeers peers = new LoopbackPeers(network.join(at, identity, trust), trust);
+            peers = new LoopbackPeers(network.join(at, identity, trust), trust);
             open.add(peers);
-            pairing = new TokenPairing(
-                    identity, host, group, peers, new MemoryPresence(board, identity.id(), host.bootId()), audit);
+            presence = new MemoryPresence(board, identity.id(), host.bootId());
+            restartPairing();
+        }
+
+        void restartPairing() {
+            pairing = new TokenPairing(identity, host, group, peers, presence, audit);
             peers.host(pairing);
             startModule();
+        }
+
+        /** Returns a component whose wait for the other modules has already ended. */
+        AutomaticJoin automaticJoin(AtomicLong nanos) {
+            AutomaticJoin automatic = new AutomaticJoin(pairing, host, group, nanos::get);
+            nanos.addAndGet(Duration.ofSeconds(121).toNanos());
+            return automatic;
         }
 
         void startModule() {
@@ -269,6 +288,31 @@ class JoinTokenTest {
         automatic.round();
         assertThat(b.host.join()).isEmpty();
         assertThat(b.pairing.link().operations()).hasSize(4);
+    }
+
+    @Test
+    void aRefusedCloneDoesNotTakeThePlaceOfItsOriginalLater() throws IOException {
+        JoinConfig join = create("rack", 5);
+        Agent clone = new Agent("clone", b.identity);
+        b.startLink(join);
+        b.ended();
+        clone.host.setJoinConfig(join);
+        AtomicLong nanos = new AtomicLong();
+        AutomaticJoin automatic = clone.automaticJoin(nanos);
+        automatic.round();
+        assertThat(clone.ended().reason()).map(Reason::refusal).contains(Refusal.HOST_COPIED);
+
+        nanos.addAndGet(Duration.ofHours(1).toNanos());
+        automatic.round();
+        assertThat(clone.pairing.link().operations()).hasSize(1);
+        clone.restartPairing();
+        clone.automaticJoin(nanos).round();
+        assertThat(clone.pairing.link().operations()).isEmpty();
+
+        Agent withNewKey = new Agent("clone");
+        withNewKey.host.setJoinConfig(join);
+        withNewKey.automaticJoin(nanos).round();
+        assertThat(withNewKey.ended().status()).isEqualTo(Status.COMPLETED);
     }
 
     @Test
