@@ -10,10 +10,16 @@ import java.util.Optional;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
+import org.bowline.api.group.GroupView;
+import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.pairing.LinkView.Operation;
+import org.bowline.api.peers.ProtocolHandler;
 import org.bowline.api.plan.Approval;
+import org.bowline.api.transport.Channel;
+import org.bowline.pairing.wire.PairingChannel;
+import org.bowline.pairing.wire.PairingMessages;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +99,37 @@ class LeaderRediscoveryTest {
         Operation rediscovery = b.link(token);
 
         assertThat(rediscovery.reason().orElseThrow().refusal().code()).isEqualTo("host-removed");
+    }
+
+    @Test
+    void rediscoveryFailsIfAnotherMachineWasLinkedWithThisHostsKey() throws IOException {
+        String token = a.lead();
+        b.group.loseLeader(LOST);
+        GroupView view = b.group.view();
+        long laterLink = view.member(b.id()).orElseThrow().link() + 1;
+        MembershipStatus status = new MembershipStatus(MembershipStatus.State.MEMBER, view.id(), 1, laterLink, null);
+        a.host(new AnsweringWith(status));
+
+        Operation rediscovery = b.link(token);
+
+        assertThat(rediscovery.status()).isEqualTo(Status.FAILED);
+        assertThat(rediscovery.reason().orElseThrow().refusal().code()).isEqualTo("link-replaced");
+    }
+
+    /** The fake group has one state for all hosts, so a follower cannot miss its own replacement there. */
+    private record AnsweringWith(MembershipStatus status) implements ProtocolHandler {
+        @Override
+        public String protocol() {
+            return PairingChannel.PROTOCOL;
+        }
+
+        @Override
+        public void handle(Channel channel) throws IOException {
+            try (PairingChannel stream = new PairingChannel(channel)) {
+                stream.receiveFirst();
+                stream.send(PairingMessages.MEMBERSHIP, status);
+            }
+        }
     }
 
     @Test

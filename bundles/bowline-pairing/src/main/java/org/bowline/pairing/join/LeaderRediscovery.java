@@ -9,6 +9,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.identity.Endpoint;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.transport.Channel;
 import org.bowline.pairing.membership.MembershipQuery;
@@ -34,6 +35,11 @@ final class LeaderRediscovery {
             409,
             "The leader is no longer in this host's group",
             "If this host still shows that it is linked, unlink it. Then link it again.");
+    private static final RefusalType REPLACED = RefusalType.of(
+            "link-replaced",
+            409,
+            "A clone has replaced this host",
+            "Run 'bowline link:new-identity' on the clone. Then unlink this host, and link it again.");
 
     private final PairingServices services;
     private final LinkEligibility eligibility;
@@ -63,28 +69,37 @@ final class LeaderRediscovery {
     /**
      * Connects to the leader at the addresses in its token.
      *
-     * @throws RefusedException {@code LEADER_UNREACHABLE}, {@code WRONG_KEY}, {@code PAIRING_INTERRUPTED},
-     *     {@code host-removed} if the leader has removed this host, or {@code leader-in-other-group} if it does not
-     *     know this host's group
+     * @throws RefusedException {@code LEADER_UNREACHABLE}, {@code WRONG_KEY} or {@code PAIRING_INTERRUPTED};
+     *     {@code host-removed}, {@code leader-in-other-group} or {@code link-replaced} if this host's membership has
+     *     ended
      */
     Endpoint find(PairingToken token) throws IOException {
         GroupView view = services.group().view();
         try (Channel channel = LinkClientChannel.open(services, token)) {
             Endpoint endpoint = channel.remote();
             MembershipStatus status = new PairingCall(() -> channel).membership(view.id());
-            if (MembershipQuery.wasRemoved(view, status, services.group().isRestoring())) {
-                throw new RefusedException(
-                        REMOVED, view.name(token.issuer()) + " no longer lists this host as a member");
-            }
-            if (status.state() == MembershipStatus.State.OTHER_GROUP) {
-                throw new RefusedException(
-                        OTHER_GROUP, "The host at " + endpoint + " does not know the group " + view.id());
-            }
+            requireMembership(view, status, token.issuer());
             return endpoint;
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
             throw RetryPolicy.interrupted(e);
+        }
+    }
+
+    private void requireMembership(GroupView view, MembershipStatus status, HostId leader) throws RefusedException {
+        String name = view.name(leader);
+        if (MembershipQuery.wasRemoved(view, status, services.group().isRestoring())) {
+            throw new RefusedException(REMOVED, name + " no longer lists this host as a member");
+        }
+        if (status.state() == MembershipStatus.State.OTHER_GROUP) {
+            throw new RefusedException(OTHER_GROUP, name + " does not know the group " + view.id());
+        }
+        boolean linkedAgain = view.member(view.self())
+                .filter(self -> status.revision() > self.link())
+                .isPresent();
+        if (status.state() == MembershipStatus.State.MEMBER && linkedAgain) {
+            throw new RefusedException(REPLACED, name + " has linked another machine with this host's key");
         }
     }
 
