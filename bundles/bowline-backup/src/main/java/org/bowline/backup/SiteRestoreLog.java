@@ -28,6 +28,7 @@ import org.bowline.base.operation.Run;
 import org.bowline.base.operation.RunStore;
 import org.bowline.base.operation.Step;
 import org.bowline.base.process.FileTree;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -89,7 +90,7 @@ public final class SiteRestoreLog extends OperationLog<RestoreState> implements 
 
     private static Reason progress(Run<RestoreState> run) {
         String error = run.progress().lastError();
-        return new Reason(
+        return SharedCause.SITE_RESTORE.reason(
                 "The site is being restored. " + run.state().phase().title
                         + (error.isEmpty() ? "" : ". Last error: " + error),
                 "Do not add hosts yet. If this step does not finish, check the agent's log.");

@@ -19,6 +19,7 @@ import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.event.ChangeListeners;
 import org.bowline.base.json.Json;
 import org.bowline.base.thread.ReconcileLoop;
+import org.bowline.spi.monitoring.SharedCause;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic;
@@ -103,6 +104,14 @@ public final class SiteProblems implements SiteCheck, Routes, EventSource {
     /** Returns the checks of all other modules. */
     public List<SiteCheck> checks() {
         return List.copyOf(checks);
+    }
+
+    /** Returns the progress of a site restore on this host, which begins before the host is a voter. */
+    public Optional<Finding> siteRestore() {
+        return checks().stream()
+                .flatMap(check -> run(check).stream())
+                .filter(finding -> SharedCause.SITE_RESTORE.explains(finding.reason()))
+                .findFirst();
     }
 
     /** Returns the voters that can report on the site, starting with the leader. */

@@ -294,7 +294,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         return new Incident(subject, title, reason.detail(), List.of(), reason.fix(), page, DETAILS, false);
     }
 
-    private static Incident incident(Finding cause, List<Finding> effects) {
+    static Incident incident(Finding cause, List<Finding> effects) {
         String text = cause.reason().detail();
         String title = firstSentence(text);
         return new Incident(

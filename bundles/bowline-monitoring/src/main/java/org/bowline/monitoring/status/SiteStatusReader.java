@@ -128,7 +128,10 @@ public final class SiteStatusReader implements SiteStatusSource, Routes, Protoco
                 ? PlannedChanges.of(hosts.orElse(List.of()), rebootingHosts(), rollout, details)
                 : PlannedChanges.none(details);
         List<Finding> findings = ofVoter.map(Summaries::problems).orElseGet(problems::problems);
-        List<SiteStatus.Incident> incidents = new Incidents(hosts.orElse(List.of()), planned, rollout, findings).list();
+        Optional<Finding> restore = ofVoter.isPresent() ? Optional.empty() : problems.siteRestore();
+        List<SiteStatus.Incident> incidents = restore.isPresent()
+                ? List.of(Incidents.incident(restore.get(), List.of()))
+                : new Incidents(hosts.orElse(List.of()), planned, rollout, findings).list();
 
         List<AreaSummary> reported = new ArrayList<>();
         hosts.ifPresent(rows -> reported.add(GroupSummaries.hosts(rows, updating, planned.restarting())));

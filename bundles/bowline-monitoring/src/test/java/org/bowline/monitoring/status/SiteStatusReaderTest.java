@@ -147,6 +147,22 @@ class SiteStatusReaderTest {
     }
 
     @Test
+    void aHostThatIsRestoringTheSiteReportsOnlyThatUntilItLeads() {
+        Reason restoring = SharedCause.SITE_RESTORE.reason("The site is being restored", "");
+        SiteCheck check = () -> List.of(
+                new SiteCheck.Finding("backup", new Reason("Only a voter can judge this", ""), "/backups", true),
+                new SiteCheck.Finding("site-restore", restoring, "/cluster", true));
+        TestSiteProblems.run(follower.problems, List.of(check));
+        HostRow lost = TestRows.withHealth(HOST, "unreachable", "");
+        follower.reader.pairing = TestServices.proxy(Pairing.class, (self, method, arguments) -> List.of(lost));
+        network.isolate(leader.member.id());
+
+        assertThat(follower.reader.read().incidents())
+                .extracting(SiteStatus.Incident::title)
+                .containsExactly("The site is being restored");
+    }
+
+    @Test
     void aHostThatAModuleHasFoundToBeLostIsUnreachableBeforeTheTableOfHostsShowsIt() {
         Reason reason = SharedCause.LOST_HOST.reason("The data is on a lost host", "");
         List<SiteCheck> checks = new ArrayList<>(leader.problems.checks());

@@ -20,7 +20,13 @@ public enum SharedCause {
      *
      * @since 2.2
      */
-    NODE_NOT_READY("node-not-ready", "A node is not ready");
+    NODE_NOT_READY("node-not-ready", "A node is not ready"),
+    /**
+     * This host is restoring the site from a backup. Until it leads, the old site's hosts are expected to be missing.
+     *
+     * @since 2.4
+     */
+    SITE_RESTORE("site-restoring", "The site is being restored");
 
     private final String code;
     private final String title;

@@ -16,7 +16,9 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>Checks run every two seconds on each voter (control-plane node), and all voters should report the same problems. A
  * check that throws counts as an outage. An alert is resolved when its outage is no longer reported, so report an
- * outage while the state is unknown, including during startup. While no check is registered, alerts are not resolved.
+ * outage while the state is unknown, including during startup. While no check is registered, alerts are not resolved. A
+ * host that reaches no voter also runs its checks for the site's status, and uses only
+ * {@link SharedCause#SITE_RESTORE}.
  */
 @ConsumerType
 public interface SiteCheck {
