@@ -65,7 +65,7 @@ public final class ClusterChangeChecks {
                 ? reason(
                         Refusal.CONTROL_PLANE_LOST,
                         names(needed)
-                                + " cannot be reached. Delete the cluster if no control-plane node can be recovered")
+                                + " cannot be reached. If no control-plane node returns, restore a site backup, or delete the cluster")
                 : toLead(cluster);
     }
 

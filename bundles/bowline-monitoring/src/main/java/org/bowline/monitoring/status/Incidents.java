@@ -235,6 +235,9 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         if (!inCluster) {
             return "unlink it";
         }
+        if (planned.lacksControlPlane()) {
+            return "restore the site backup on a new machine with backup:restore, because no control-plane node is left";
+        }
         return planned.lacksMajority()
                 ? "recover the cluster on a remaining control-plane node"
                 : "replace or remove the node";

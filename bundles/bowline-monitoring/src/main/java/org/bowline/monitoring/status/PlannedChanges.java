@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.update.HostRollout;
@@ -126,6 +127,14 @@ record PlannedChanges(
         long away =
                 voters.stream().filter(node -> node.state() == NodeState.AWAY).count();
         return away > 0 && 2 * away >= voters.size();
+    }
+
+    /** Returns whether there is a cluster, and all of its control-plane nodes are unreachable. */
+    boolean lacksControlPlane() {
+        List<ClusterView.Node> controlPlane = nodes.stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
+                .toList();
+        return !controlPlane.isEmpty() && controlPlane.stream().allMatch(node -> node.state() == NodeState.AWAY);
     }
 
     private List<ClusterView.Node> voters() {

@@ -224,6 +224,19 @@ class IncidentsTest {
     }
 
     @Test
+    void theSiteBackupIsAdvisedOnlyIfNoControlPlaneNodeIsLeft() {
+        ClusterView.Node lost = node(FakeClusters.BETA, "beta", NodeRole.CONTROL_PLANE, ClusterView.NodeState.AWAY);
+        ClusterView.NodeState failed = ClusterView.NodeState.FAILED;
+        ClusterView.Node worker = node(FakeClusters.ALPHA, "alpha", failed);
+        ClusterView.Node controlPlane = node(FakeClusters.ALPHA, "alpha", NodeRole.CONTROL_PLANE, failed);
+
+        assertThat(incidents(LOST, nodes(lost, worker)).get(0).fix()).contains("backup:restore");
+        assertThat(incidents(LOST, nodes(lost, controlPlane)).get(0).fix())
+                .contains("recover the cluster")
+                .doesNotContain("backup:restore");
+    }
+
+    @Test
     void aNodeThatKeepsItsOldKeysAfterARotationIsNotAPlannedChange() {
         List<ClusterView.Node> behind = List.of(node(FakeClusters.BETA, "beta", ClusterView.NodeState.ROTATING));
 
