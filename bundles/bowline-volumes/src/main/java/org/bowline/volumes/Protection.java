@@ -191,7 +191,8 @@ record Protection(ClusterVolumes cluster, VolumeIndex.Volume volume, String fail
                     "If " + cluster.name(only) + " is lost, a restore needs the last site backup and its key");
         }
         String cause = "Only " + cluster.name(only) + " has the key of the copies";
-        String advice = cause + ". Back up the site, so that they can be restored if that host is lost";
+        String advice = cause
+                + ". Back up the site to another machine or disk, so that they can be restored if that host is lost";
         if (!only.equals(volume.source().host())) {
             return Verdict.expected(State.PROTECTED, advice);
         }

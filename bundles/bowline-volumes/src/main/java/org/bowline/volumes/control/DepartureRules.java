@@ -264,7 +264,7 @@ record DepartureRules(ClusterVolumes cluster) {
         } else {
             add(plan, volume, what);
             warnings.add(
-                    "No other reachable host has a snapshot of ",
+                    "No other reachable host has a usable snapshot of ",
                     volume.source().claim(),
                     "");
         }
