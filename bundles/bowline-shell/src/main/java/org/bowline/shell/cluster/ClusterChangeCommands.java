@@ -164,7 +164,8 @@ public final class ClusterChangeCommands {
                             choice.content(),
                             nodes,
                             Parameters.parse(parameters, choice.parameters())),
-                    "Create the cluster %s with %d hosts?".formatted(name, nodes.size()),
+                    "Create the cluster %s with %d %s?"
+                            .formatted(name, nodes.size(), nodes.size() == 1 ? "host" : "hosts"),
                     "Creating the cluster " + name + ".");
         }
     }

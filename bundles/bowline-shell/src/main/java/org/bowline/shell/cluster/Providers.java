@@ -32,7 +32,8 @@ final class Providers {
             if (uploaded.size() == 1) {
                 return uploaded.get(0);
             }
-            throw new UsageException("Use --provider to specify what the cluster runs: " + all(view) + ".");
+            String advice = uploaded.isEmpty() ? "Upload a Kubernetes bundle with content:add first, or use" : "Use";
+            throw new UsageException(advice + " --provider to specify what the cluster runs: " + all(view) + ".");
         }
         for (ProviderOption choice : view.providers()) {
             if (choice.content().isEmpty() && choice.driver().equals(query)) {

@@ -204,7 +204,7 @@ class ClusterCommandsTest {
     @Test
     void theProviderMayBeOmittedIfOnlyOneUploadIsUsable() throws Exception {
         clusters.uploads = List.of();
-        assertThat(run("cluster:create demo -y").error()).contains("--provider", "roles-only");
+        assertThat(run("cluster:create demo -y").error()).contains("content:add", "--provider", "roles-only");
         clusters.uploads = List.of(FakeClusters.PROVIDER, FakeContent.digest("e"));
         assertThat(run("cluster:create demo -y").code()).isEqualTo(2);
         clusters.uploads = List.of(FakeClusters.PROVIDER);
