@@ -38,6 +38,8 @@ final class LocalUi {
         page.setDefaultTimeout(TIMEOUT);
         PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT);
         page.onPageError(errors::add);
+        // Many tests cut connections on purpose, so this only explains a failure.
+        page.onRequestFailed(request -> System.out.println(request.failure() + " " + request.url()));
         page.onConsoleMessage(message -> {
             if (message.text().contains("Content Security Policy")) {
                 errors.add(message.text());
