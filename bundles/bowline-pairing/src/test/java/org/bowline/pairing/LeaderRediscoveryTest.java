@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
@@ -108,7 +110,7 @@ class LeaderRediscoveryTest {
         GroupView view = b.group.view();
         long laterLink = view.member(b.id()).orElseThrow().link() + 1;
         MembershipStatus status = new MembershipStatus(MembershipStatus.State.MEMBER, view.id(), 1, laterLink, null);
-        a.host(new AnsweringWith(status));
+        a.host(new AnsweringWith(Map.of(view.id(), status)));
 
         Operation rediscovery = b.link(token);
 
@@ -116,8 +118,28 @@ class LeaderRediscoveryTest {
         assertThat(rediscovery.reason().orElseThrow().refusal().code()).isEqualTo("link-replaced");
     }
 
-    /** The fake group has one state for all hosts, so a follower cannot miss its own replacement there. */
-    private record AnsweringWith(MembershipStatus status) implements ProtocolHandler {
+    @Test
+    void aLeaderThatHasTakenOverIsFoundOnlyIfItsNewGroupHasThisHost() throws IOException {
+        String token = a.lead();
+        b.group.loseLeader(LOST);
+
+        a.host(afterTakeover(MembershipStatus.State.MEMBER));
+        assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
+
+        a.host(afterTakeover(MembershipStatus.State.OUT));
+        assertThat(b.link(token).reason()).map(Reason::code).contains("host-removed");
+    }
+
+    private AnsweringWith afterTakeover(MembershipStatus.State inNewGroup) {
+        return new AnsweringWith(Map.of(
+                b.group.view().id(),
+                new MembershipStatus(MembershipStatus.State.RETIRED, "successor", 2, 0, null),
+                "successor",
+                new MembershipStatus(inNewGroup, "successor", 2, 1, null)));
+    }
+
+    /** Answers for each group id. All hosts share the state of a fake group, so a follower could miss no change. */
+    private record AnsweringWith(Map<String, MembershipStatus> statuses) implements ProtocolHandler {
         @Override
         public String protocol() {
             return PairingChannel.PROTOCOL;
@@ -126,8 +148,9 @@ class LeaderRediscoveryTest {
         @Override
         public void handle(Channel channel) throws IOException {
             try (PairingChannel stream = new PairingChannel(channel)) {
-                stream.receiveFirst();
-                stream.send(PairingMessages.MEMBERSHIP, status);
+                String group = stream.body(stream.receiveFirst(), PairingMessages.MembershipRequest.class)
+                        .group();
+                stream.send(PairingMessages.MEMBERSHIP, statuses.get(group));
             }
         }
     }

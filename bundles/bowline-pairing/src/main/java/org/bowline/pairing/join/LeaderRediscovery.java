@@ -9,7 +9,6 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.identity.Endpoint;
-import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.LinkPreview;
 import org.bowline.api.transport.Channel;
 import org.bowline.pairing.membership.MembershipQuery;
@@ -78,7 +77,7 @@ final class LeaderRediscovery {
         try (Channel channel = LinkClientChannel.open(services, token)) {
             Endpoint endpoint = channel.remote();
             MembershipStatus status = new PairingCall(() -> channel).membership(view.id());
-            requireMembership(view, status, token.issuer());
+            requireMembership(view, status, token);
             return endpoint;
         } catch (RefusedException e) {
             throw e;
@@ -87,9 +86,12 @@ final class LeaderRediscovery {
         }
     }
 
-    private void requireMembership(GroupView view, MembershipStatus status, HostId leader) throws RefusedException {
-        String name = view.name(leader);
-        if (MembershipQuery.wasRemoved(view, status, services.group().isRestoring())) {
+    private void requireMembership(GroupView view, MembershipStatus status, PairingToken token) throws IOException {
+        String name = view.name(token.issuer());
+        boolean removed = status.state() == MembershipStatus.State.RETIRED
+                ? isOutOf(status.groupId(), token)
+                : MembershipQuery.wasRemoved(view, status, services.group().isRestoring());
+        if (removed) {
             throw new RefusedException(REMOVED, name + " no longer lists this host as a member");
         }
         if (status.state() == MembershipStatus.State.OTHER_GROUP) {
@@ -101,6 +103,12 @@ final class LeaderRediscovery {
         if (status.state() == MembershipStatus.State.MEMBER && linkedAgain) {
             throw new RefusedException(REPLACED, name + " has linked another machine with this host's key");
         }
+    }
+
+    /** Asks about the group that has succeeded this host's group. A site restore removes all other hosts from it. */
+    private boolean isOutOf(String successor, PairingToken token) throws IOException {
+        PairingCall call = new PairingCall(() -> LinkClientChannel.open(services, token));
+        return call.membership(successor).state() == MembershipStatus.State.OUT;
     }
 
     /** Returns a preview that only shows where the leader was found. */
