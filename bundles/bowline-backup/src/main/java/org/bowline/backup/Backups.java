@@ -67,7 +67,7 @@ public final class Backups {
             "original-runs",
             409,
             "A backed-up host is still running",
-            "Shut it down permanently first. To add another host, link a new one instead.");
+            "Shut it down first, and keep it off; only a worker may return, after a site restore. To add another host, link a new one instead.");
     static final RefusalType RESTORE_FAILED = RefusalType.of(
             "restore-failed",
             409,

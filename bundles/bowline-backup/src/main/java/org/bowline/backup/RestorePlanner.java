@@ -229,10 +229,11 @@ final class RestorePlanner {
                 ? Objects.requireNonNull(backup.site()).virtualIp()
                 : options.virtualIp();
         return List.of(
-                "This host becomes the only leader, and all other hosts (%d) are removed from the group. Never start them again."
+                "This host becomes the only leader, and all other hosts (%d) are removed from the group. Never start an old control-plane node again."
                         .formatted(backup.others()),
                 "A Kubernetes cluster returns on this host with its applications and volumes%s. All changes since the backup are lost."
                         .formatted(virtualIp.isEmpty() ? "" : ", at the virtual IP " + virtualIp),
+                "A worker that has survived may have newer snapshots. To restore one, link that worker again afterwards, add it to the cluster, and run snapshot:list.",
                 options.keepKeys()
                         ? "The cluster keeps the keys in the backup. If they were rotated since, for example after a theft, they become valid again."
                         : "A Kubernetes cluster gets new keys, because those in the backup may have been stolen since. You need new kubeconfigs, and clients must trust the site's new CA.",
