@@ -122,20 +122,24 @@ class LeaderRediscoveryTest {
     void aLeaderThatHasTakenOverIsFoundOnlyIfItsNewGroupHasThisHost() throws IOException {
         String token = a.lead();
         b.group.loseLeader(LOST);
+        long link = b.group.view().member(b.id()).orElseThrow().link();
 
-        a.host(afterTakeover(MembershipStatus.State.MEMBER));
+        a.host(afterTakeover(MembershipStatus.State.MEMBER, link));
         assertThat(b.link(token).status()).isEqualTo(Status.COMPLETED);
 
-        a.host(afterTakeover(MembershipStatus.State.OUT));
+        a.host(afterTakeover(MembershipStatus.State.MEMBER, link + 1));
+        assertThat(b.link(token).reason()).map(Reason::code).contains("link-replaced");
+
+        a.host(afterTakeover(MembershipStatus.State.OUT, link));
         assertThat(b.link(token).reason()).map(Reason::code).contains("host-removed");
     }
 
-    private AnsweringWith afterTakeover(MembershipStatus.State inNewGroup) {
+    private AnsweringWith afterTakeover(MembershipStatus.State inNewGroup, long link) {
         return new AnsweringWith(Map.of(
                 b.group.view().id(),
                 new MembershipStatus(MembershipStatus.State.RETIRED, "successor", 2, 0, null),
                 "successor",
-                new MembershipStatus(inNewGroup, "successor", 2, 1, null)));
+                new MembershipStatus(inNewGroup, "successor", 2, link, null)));
     }
 
     /** Answers for each group id. All hosts share the state of a fake group, so a follower could miss no change. */

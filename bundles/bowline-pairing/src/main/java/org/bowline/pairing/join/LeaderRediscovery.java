@@ -33,7 +33,7 @@ final class LeaderRediscovery {
             "leader-in-other-group",
             409,
             "The leader is no longer in this host's group",
-            "If this host still shows that it is linked, unlink it. Then link it again.");
+            "If this host still shows that it is linked, unlink it. Then link it again. A node of a cluster cannot unlink itself; take over on it instead.");
     private static final RefusalType REPLACED = RefusalType.of(
             "link-replaced",
             409,
@@ -86,11 +86,16 @@ final class LeaderRediscovery {
         }
     }
 
-    private void requireMembership(GroupView view, MembershipStatus status, PairingToken token) throws IOException {
-        String name = view.name(token.issuer());
-        boolean removed = status.state() == MembershipStatus.State.RETIRED
-                ? isOutOf(status.groupId(), token)
+    private void requireMembership(GroupView view, MembershipStatus inOwnGroup, PairingToken token) throws IOException {
+        // After a takeover, the new group decides. A site restore removes all other hosts from it.
+        boolean takenOver = inOwnGroup.state() == MembershipStatus.State.RETIRED;
+        MembershipStatus status = takenOver
+                ? new PairingCall(() -> LinkClientChannel.open(services, token)).membership(inOwnGroup.groupId())
+                : inOwnGroup;
+        boolean removed = takenOver
+                ? status.state() == MembershipStatus.State.OUT
                 : MembershipQuery.wasRemoved(view, status, services.group().isRestoring());
+        String name = view.name(token.issuer());
         if (removed) {
             throw new RefusedException(REMOVED, name + " no longer lists this host as a member");
         }
@@ -103,12 +108,6 @@ final class LeaderRediscovery {
         if (status.state() == MembershipStatus.State.MEMBER && linkedAgain) {
             throw new RefusedException(REPLACED, name + " has linked another machine with this host's key");
         }
-    }
-
-    /** Asks about the group that has succeeded this host's group. A site restore removes all other hosts from it. */
-    private boolean isOutOf(String successor, PairingToken token) throws IOException {
-        PairingCall call = new PairingCall(() -> LinkClientChannel.open(services, token));
-        return call.membership(successor).state() == MembershipStatus.State.OUT;
     }
 
     /** Returns a preview that only shows where the leader was found. */
