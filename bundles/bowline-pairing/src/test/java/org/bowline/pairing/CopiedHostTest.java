@@ -28,14 +28,11 @@ class CopiedHostTest extends TwoHosts {
     @Test
     void aCopyOfAMemberCannotLink() throws IOException {
         b.link(a.lead());
-        reportRevision(linkNumber());
+        reportMembership();
+        cutConnectionsFromTheLeader(); // leaves only the presence report
         String before = a.state();
 
-        try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {
-            assertThat(copy.hello(false).outcomes())
-                    .extracting(PairingMessages.Outcome::refusal)
-                    .contains(Refusal.HOST_COPIED.code());
-        }
+        assertThat(refusalsOf(copyAt(lan.network.reserve()))).contains(Refusal.HOST_COPIED.code());
 
         assertThat(a.state()).isEqualTo(before);
     }
@@ -43,13 +40,10 @@ class CopiedHostTest extends TwoHosts {
     @Test
     void aCopyCannotReplaceALinkThatIsNotConfirmedYet() throws IOException {
         admitWithoutConfirmation();
-        reportRevision(linkNumber());
+        reportMembership();
+        cutConnectionsFromTheLeader();
 
-        try (LinkClientChannel copy = LinkClientChannel.dial(b.services(), Joiner.read(a.token()))) {
-            assertThat(copy.hello(false).outcomes())
-                    .extracting(PairingMessages.Outcome::refusal)
-                    .contains(Refusal.HOST_COPIED.code());
-        }
+        assertThat(refusalsOf(copyAt(lan.network.reserve()))).contains(Refusal.HOST_COPIED.code());
     }
 
     @Test
@@ -119,17 +113,15 @@ class CopiedHostTest extends TwoHosts {
     @Test
     void aMemberThatNoLongerAnswersAtItsOldAddressIsNoCopy() throws IOException {
         admitWithoutConfirmation();
-        a.beforeDialling = () -> {
-            throw new IOException("No route to host");
-        };
+        cutConnectionsFromTheLeader();
 
         assertThat(refusalsOf(copyAt(lan.network.reserve()))).doesNotContain(Refusal.HOST_COPIED.code());
     }
 
     @Test
-    void aHostThatRetriesIsNoCopyThoughItsReportFromAnEarlierLinkIsStillThere() throws IOException {
+    void aHostThatRetriesIsNoCopyThoughItsOwnReportIsStillThere() throws IOException {
         PairingToken token = admitWithoutConfirmation();
-        reportRevision(linkNumber() - 1);
+        reportMembership();
 
         try (LinkClientChannel retry = LinkClientChannel.dial(b.services(), token)) {
             assertThat(retry.hello(false).outcomes())
@@ -195,13 +187,16 @@ class CopiedHostTest extends TwoHosts {
                 () -> false);
     }
 
-    private long linkNumber() {
-        return a.group.view().member(b.group.view().self()).orElseThrow().link();
+    private void cutConnectionsFromTheLeader() {
+        a.beforeDialling = () -> {
+            throw new IOException("No route to host");
+        };
     }
 
     /** Makes host b report that it is in the leader's group. */
-    private void reportRevision(long revision) throws IOException {
-        GroupReport report = new GroupReport(a.group.view().id(), 1, revision);
+    private void reportMembership() throws IOException {
+        GroupReport report =
+                new GroupReport(a.group.view().id(), 1, a.group.view().revision());
         b.presence.publish(GroupReport.KEY, Json.MAPPER.writeValueAsBytes(report));
     }
 }

@@ -256,8 +256,8 @@ public final class LinkServer {
          */
         private Check checkUniqueKey(GroupView view) {
             Optional<HostFacts> other = view.member(peer)
-                    .filter(member ->
-                            services.groups().followsSinceAdmission(member, view.id()) || anotherMachineAnswers(member))
+                    .filter(member -> services.groups().followsOnAnotherMachine(peer, view.id(), hello.bootId())
+                            || anotherMachineAnswers(member))
                     .map(Member::facts);
             return LinkRules.check(
                     "Unique host key",

@@ -3,7 +3,6 @@ package org.bowline.pairing.state;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.group.GroupReport;
-import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
 import org.bowline.api.peers.PresenceReport;
@@ -33,13 +32,13 @@ public record GroupsInPresence(Map<HostId, PresenceReport> reports) {
     }
 
     /**
-     * Like {@link #follows}, but ignores a report from an earlier membership. Such a report can still be present for
-     * some seconds if a host is unlinked and admitted again.
+     * Like {@link #follows}, but ignores a report from the agent with the given boot id. Its own report can still be
+     * present for some seconds if a host leaves and links again.
      */
-    public boolean followsSinceAdmission(Member member, String group) {
-        return follows(member.id(), group)
-                && of(member.id())
-                        .filter(report -> report.revision() >= member.link())
+    public boolean followsOnAnotherMachine(HostId host, String group, String bootId) {
+        return follows(host, group)
+                && reportOf(host)
+                        .filter(report -> !report.bootId().startsWith(bootId))
                         .isPresent();
     }
 

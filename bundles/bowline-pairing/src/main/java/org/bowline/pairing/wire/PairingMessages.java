@@ -2,6 +2,7 @@ package org.bowline.pairing.wire;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.bowline.api.Refusal;
 import org.bowline.api.group.Invitation;
 import org.bowline.api.group.MembershipStatus;
@@ -48,6 +49,10 @@ public final class PairingMessages {
             String bootId,
             boolean looking,
             byte @Nullable [] secret) {
+        public Hello {
+            bootId = Objects.requireNonNullElse(bootId, "unknown"); // an older agent omits it
+        }
+
         /** Returns a copy with its endpoints truncated to the maximum allowed for a member. */
         public Hello limitEndpoints() {
             return new Hello(token, group, nonce, LinkRules.limitEndpoints(facts), bootId, looking, secret);
