@@ -135,6 +135,7 @@ public final class AutomaticJoin {
 
     /** Stops trying, also after a restart. A clone would otherwise replace its original as soon as that is off. */
     private Duration giveUp() {
+        watches.forEach(Subscription::close);
         LOG.warn(
                 "This host does not use its join token, because a linked host has the same key. {}",
                 Refusal.HOST_COPIED.fix());
