@@ -65,7 +65,10 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
         List<Finding> effects = hasEffects ? take(rest, this::followsFromLostHost) : List.of();
         Optional<Finding> repair =
                 restarting.stream().noneMatch(this::isNode) ? repairAmong(effects) : Optional.empty();
-        String ifLost = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
+        String remedy = repair.isPresent() ? "restore the data on another host" : howToRemove(inCluster);
+        String ifLost = inCluster && planned.lacksControlPlane()
+                ? "If no control-plane node returns, restore the site backup on a new machine with backup:restore."
+                : "If a host is lost for good, " + remedy + ".";
         List<Finding> shown = effects.stream()
                 .filter(effect -> unreachable.stream().noneMatch(host -> onlyReportsLoss(effect, host)))
                 .toList();
@@ -74,7 +77,7 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
                 subjectOf(lost, "is", "are") + " unreachable",
                 restarting.isEmpty() ? "" : subjectOf(restarting, "is", "are") + " restarting as planned",
                 summarise(shown),
-                "Check the power, the network and the agent. If a host is lost for good, " + ifLost + ".",
+                "Check the power, the network and the agent. " + ifLost,
                 repair.map(Finding::page).orElse(inCluster ? "/cluster" : "/hosts"),
                 repair.map(Finding::action).orElse(inCluster ? "Show the nodes" : "Show the hosts"),
                 effects.stream().anyMatch(Finding::outage)));
@@ -234,9 +237,6 @@ record Incidents(List<HostRow> hosts, PlannedChanges planned, Optional<RolloutVi
     private String howToRemove(boolean inCluster) {
         if (!inCluster) {
             return "unlink it";
-        }
-        if (planned.lacksControlPlane()) {
-            return "restore the site backup on a new machine with backup:restore, because no control-plane node is left";
         }
         return planned.lacksMajority()
                 ? "recover the cluster on a remaining control-plane node"
