@@ -56,7 +56,7 @@ class DepartureRulesTest {
         assertThat(rules().loss(A).warnings())
                 .satisfiesExactly(
                         text -> assertThat(text).contains("shop/data, shop/log and wiki/data stay down"),
-                        text -> assertThat(text).endsWith("a snapshot of wiki/data"));
+                        text -> assertThat(text).endsWith("a usable snapshot of wiki/data"));
         assertThat(rules().rescue(A, Optional.empty(), Map.of(), TestCluster.NOW)
                         .plan()
                         .warnings())
