@@ -150,7 +150,7 @@ class SiteStatusReaderTest {
     void aHostThatIsRestoringTheSiteReportsOnlyThatUntilItLeads() {
         Reason restoring = SharedCause.SITE_RESTORE.reason("The site is being restored", "");
         SiteCheck check = () -> List.of(
-                new SiteCheck.Finding("backup", new Reason("Only a voter can judge this", ""), "/backups", true),
+                new SiteCheck.Finding("backup", new Reason("Only a voter can check this", ""), "/backups", true),
                 new SiteCheck.Finding("site-restore", restoring, "/cluster", true));
         TestSiteProblems.run(follower.problems, List.of(check));
         HostRow lost = TestRows.withHealth(HOST, "unreachable", "");
