@@ -58,6 +58,7 @@ public final class AutomaticJoin {
     private final long startedAt;
     private final Backoff backoff;
     private int next; // index of the leader
+    private boolean gaveUp;
 
     @Activate
     public AutomaticJoin(@Reference Pairing pairing, @Reference Host host, @Reference Group group) {
@@ -100,6 +101,9 @@ public final class AutomaticJoin {
         if (!group.view().hasSingleMember() || pairing.leader().leading()) {
             return pairing.isConfirmed() ? finish() : ReconcileLoop.IDLE;
         }
+        if (gaveUp) {
+            return ReconcileLoop.IDLE;
+        }
         if (wasRefusedAsCopy()) {
             return giveUp();
         }
@@ -135,7 +139,6 @@ public final class AutomaticJoin {
 
     /** Stops trying, also after a restart. A clone would otherwise replace its original as soon as that is off. */
     private Duration giveUp() {
-        watches.forEach(Subscription::close);
         LOG.warn(
                 "This host does not use its join token, because a linked host has the same key. {}",
                 Refusal.HOST_COPIED.fix());
@@ -143,6 +146,7 @@ public final class AutomaticJoin {
         try {
             Files.createDirectories(marker.getParent());
             AtomicFiles.replace(marker, new byte[0]);
+            gaveUp = true;
             return ReconcileLoop.IDLE;
         } catch (IOException e) {
             LOG.warn("Cannot write {}; retrying", marker, e);

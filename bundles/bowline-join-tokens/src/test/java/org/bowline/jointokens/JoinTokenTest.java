@@ -316,6 +316,26 @@ class JoinTokenTest {
     }
 
     @Test
+    void aRefusedCloneMarksItsTokenAsUsedWhenItBecomesALeader() throws IOException {
+        JoinConfig join = create("rack", 5);
+        Agent clone = new Agent("clone", b.identity);
+        link(b, join);
+        clone.host.setJoinConfig(join);
+        AutomaticJoin automatic = clone.automaticJoin(new AtomicLong());
+        automatic.start();
+        try {
+            await().untilAsserted(() ->
+                    assertThat(clone.host.data().resolve("join-tokens")).isDirectoryContaining("glob:**/refused-*"));
+
+            clone.pairing.startLeading(OPERATOR);
+
+            await().until(() -> clone.host.join().isEmpty());
+        } finally {
+            automatic.stop();
+        }
+    }
+
+    @Test
     void theShellCreatesATokenAsYamlListsItAndRevokesIt() throws Exception {
         CommandRunner shell = new CommandRunner(List.of(JoinTokenCommands.class.getClasses()), a.tokens);
         assertThat(shell.run("join-token:create", "rack-7", "--uses", "0").code())
