@@ -130,6 +130,9 @@ class LeaderRediscoveryTest {
         a.host(afterTakeover(MembershipStatus.State.MEMBER, link + 1));
         assertThat(b.link(token).reason()).map(Reason::code).contains("link-replaced");
 
+        a.host(afterTakeover(MembershipStatus.State.MEMBER, link - 1)); // the new leader missed the latest link
+        assertThat(b.link(token).reason()).map(Reason::code).contains("host-removed");
+
         a.host(afterTakeover(MembershipStatus.State.OUT, link));
         assertThat(b.link(token).reason()).map(Reason::code).contains("host-removed");
     }

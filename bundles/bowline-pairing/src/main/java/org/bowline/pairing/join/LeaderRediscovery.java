@@ -7,6 +7,7 @@ import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.group.Member;
 import org.bowline.api.group.MembershipStatus;
 import org.bowline.api.identity.Endpoint;
 import org.bowline.api.pairing.LinkPreview;
@@ -92,8 +93,11 @@ final class LeaderRediscovery {
         MembershipStatus status = takenOver
                 ? new PairingCall(() -> LinkClientChannel.open(services, token)).membership(inOwnGroup.groupId())
                 : inOwnGroup;
+        long ownLink = view.member(view.self()).map(Member::link).orElse(status.revision());
+        boolean member = status.state() == MembershipStatus.State.MEMBER;
+        boolean linkedAfterTheFork = member && status.revision() < ownLink;
         boolean removed = takenOver
-                ? status.state() == MembershipStatus.State.OUT
+                ? status.state() == MembershipStatus.State.OUT || linkedAfterTheFork
                 : MembershipQuery.wasRemoved(view, status, services.group().isRestoring());
         String name = view.name(token.issuer());
         if (removed) {
@@ -102,10 +106,7 @@ final class LeaderRediscovery {
         if (status.state() == MembershipStatus.State.OTHER_GROUP) {
             throw new RefusedException(OTHER_GROUP, name + " does not know the group " + view.id());
         }
-        boolean linkedAgain = view.member(view.self())
-                .filter(self -> status.revision() > self.link())
-                .isPresent();
-        if (status.state() == MembershipStatus.State.MEMBER && linkedAgain) {
+        if (member && status.revision() > ownLink) {
             throw new RefusedException(REPLACED, name + " has linked another machine with this host's key");
         }
     }
