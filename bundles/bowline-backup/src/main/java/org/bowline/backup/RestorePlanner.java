@@ -229,7 +229,7 @@ final class RestorePlanner {
                 ? Objects.requireNonNull(backup.site()).virtualIp()
                 : options.virtualIp();
         return List.of(
-                "This host becomes the only leader, and all other hosts (%d) are removed from the group. Never start an old control-plane node again."
+                "This host becomes the only leader, and all other hosts (%d) are removed from the group. Never start an old leader or control-plane node again."
                         .formatted(backup.others()),
                 "A Kubernetes cluster returns on this host with its applications and volumes%s. All changes since the backup are lost."
                         .formatted(virtualIp.isEmpty() ? "" : ", at the virtual IP " + virtualIp),
