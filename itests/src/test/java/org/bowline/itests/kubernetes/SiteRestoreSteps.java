@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
 
-/** Backs up a scenario's site, and replaces it with one new host on another subnet. */
+/** Backs up a scenario's site, and replaces it with one new host. */
 record SiteRestoreSteps(ApplicationScenario test) {
     private Path file(String name) {
         return test.site.lab().directory().resolve(name);
@@ -56,15 +56,30 @@ record SiteRestoreSteps(ApplicationScenario test) {
         return test.site.on(test.site.running().get(0), "cat " + KubernetesScenario.CONFIG + "ca.crt");
     }
 
-    /** Returns the new virtual IP. */
+    /** Switches all hosts off, without wiping them, and returns the new host. */
+    Agent restoreOnTheSameSubnet() throws Exception {
+        for (Agent agent : test.site.running()) {
+            test.site.powerOff(agent);
+        }
+        Agent fresh = startNewHost();
+        fresh.awaitReady();
+        test.shell(0, "backup:restore -y %s --key %s".formatted(file("site.age"), file("key")));
+        return fresh;
+    }
+
+    private Agent startNewHost() throws IOException {
+        test.site.beforeFirstStart(agent -> agent.withTimer("leader-lost", Duration.ofSeconds(15)));
+        return test.site.startHost("new-1", "");
+    }
+
+    /** Restores the backup on another subnet, and returns the new virtual IP. */
     String wipeAndRestore(boolean keepKeys) throws Exception {
         KubernetesSite site = test.site;
         for (Agent agent : site.running()) {
             site.powerOff(agent);
             ExternalProgram.run("rm", "-rf", agent.base().resolve("data").toString());
         }
-        site.beforeFirstStart(agent -> agent.withTimer("leader-lost", Duration.ofSeconds(15)));
-        Agent fresh = site.startHost("new-1", "");
+        Agent fresh = startNewHost();
         site.changeAddress(fresh, site.lab().addressElsewhere(21));
         fresh.awaitReady();
         String virtualIp = site.lab().addressElsewhere(100);
