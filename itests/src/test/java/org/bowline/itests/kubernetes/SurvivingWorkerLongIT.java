@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
@@ -38,12 +37,6 @@ class SurvivingWorkerLongIT extends ApplicationScenario {
                 .isEqualTo(code));
     }
 
-    private void linkAgain(Agent worker) throws IOException {
-        awaitRefusal(worker, "host-removed");
-        Site.awaitStandalone(worker);
-        Site.link(worker, Site.token(restored), Site.TIMEOUT);
-    }
-
     @Test
     @Order(1)
     void aNewWorkerTakesASnapshotAfterTheBackup() throws Exception {
@@ -70,19 +63,29 @@ class SurvivingWorkerLongIT extends ApplicationScenario {
 
     @Test
     @Order(3)
+    void theOldWorkerLearnsThatItWasRemoved() throws Exception {
+        site.powerOn(edge(2));
+
+        awaitRefusal(edge(2), "host-removed");
+
+        Site.awaitStandalone(edge(2));
+    }
+
+    @Test
+    @Order(4)
     void theNewWorkerCanBeLinkedOnceTheSiteHasAnotherHost() throws Exception {
         site.powerOn(edge(3));
         awaitRefusal(edge(3), "leader-in-other-group");
 
-        site.powerOn(edge(2));
-        linkAgain(edge(2));
-        linkAgain(edge(3));
+        Site.link(edge(2), Site.token(restored), Site.TIMEOUT);
+        Site.awaitStandalone(edge(3));
+        Site.link(edge(3), Site.token(restored), Site.TIMEOUT);
 
         Site.awaitHosts(restored, 3, Site::synced, "3 Synced hosts", Site.TIMEOUT);
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void itsSnapshotIsRestored() throws Exception {
         String recovered = "recovered-" + newerSnapshot;
         shell(restored, "cluster:add --worker edge-3 -y");
