@@ -38,6 +38,7 @@ final class ClusterProgress {
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
+    private final List<String> theftAtStart; // the manual steps of a theft that this object did not observe
     private List<String> earlierTheft = List.of(); // the manual steps that the previous change has listed
     private List<String> afterTheft = List.of();
     private String verb;
@@ -50,6 +51,7 @@ final class ClusterProgress {
         this.id = cluster.id();
         this.name = cluster.name();
         this.created = cluster.since();
+        this.theftAtStart = cluster.afterTheft();
         this.since = created;
         this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : "Create";
     }
@@ -225,7 +227,7 @@ final class ClusterProgress {
         boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
         boolean theft = !verb.equals(DELETE)
                 && !afterTheft.isEmpty()
-                && !since.equals(created)
+                && !afterTheft.equals(theftAtStart)
                 && !afterTheft.equals(earlierTheft);
         Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(

@@ -5,6 +5,7 @@ import static org.bowline.cluster.Fleet.refused;
 import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,6 +60,23 @@ class StolenHostTest extends RotationScenario {
         assertThat(a.driver.secrets).containsExactly(first);
         assertThat(operation(c).steps().toString()).contains("Disconnect a", "remove the old one");
         assertThat(operation(c).title()).startsWith("Remove a stolen host");
+    }
+
+    @Test
+    void aTheftIsNamedAlsoByAHostThatMissedTheEndOfTheCreation() throws IOException {
+        ClusterProgress missedTheEnd = trackFromNow(a);
+        b.driver.rotation = Optional.of("Never finishing");
+
+        a.change(new ClusterChange.Remove(c.id(), true));
+
+        assertThat(missedTheEnd.update(a.view()).title()).startsWith("Remove a stolen host");
+        assertThat(trackFromNow(a).update(a.view()).title())
+                .as("a restarted agent cannot tell which change the theft belongs to")
+                .doesNotContain("stolen");
+    }
+
+    private static ClusterProgress trackFromNow(TestAgent agent) {
+        return new ClusterProgress(Clock.systemUTC(), agent.view().cluster().orElseThrow(), Instant.now());
     }
 
     @Test
