@@ -38,7 +38,7 @@ final class ClusterProgress {
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
-    private final List<String> theftAtStart; // the manual steps of a theft that this object did not observe
+    private List<String> theftAtStart; // the manual steps of a theft that this object did not observe
     private List<String> earlierTheft = List.of(); // the manual steps that the previous change has listed
     private List<String> afterTheft = List.of();
     private String verb;
@@ -118,6 +118,7 @@ final class ClusterProgress {
     /** Restarts the operation for a new change, keeping the nodes that remained after the previous change. */
     private void begin(Instant at) {
         since = at;
+        theftAtStart = List.of();
         earlierTheft = afterTheft;
         leaving.clear();
         ended = Optional.empty();
@@ -226,6 +227,7 @@ final class ClusterProgress {
                 cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
         boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
         boolean theft = !verb.equals(DELETE)
+                && !forming
                 && !afterTheft.isEmpty()
                 && !afterTheft.equals(theftAtStart)
                 && !afterTheft.equals(earlierTheft);

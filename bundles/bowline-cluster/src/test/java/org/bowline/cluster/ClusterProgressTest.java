@@ -43,6 +43,18 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
+    void aTheftDoesNotRenameACreationThatCanStillBeCancelled() throws IOException {
+        b.driver.slow = true;
+        a.create(fleet.roles("a", "b d"));
+        assertThat(a.clusters().operations().get(0).title()).isEqualTo("Create cluster edge");
+
+        a.change(new ClusterChange.Remove(d.id(), true));
+
+        assertThat(a.view().cluster().orElseThrow().state()).isEqualTo(ClusterView.State.FORMING);
+        assertThat(a.clusters().operations().get(0).title()).isEqualTo("Create cluster edge");
+    }
+
+    @Test
     void aRestartedAgentReportsAnExistingClusterAsCompleted() throws IOException {
         a.create(fleet.roles("a", "b d"));
         fleet.awaitRunning("a", "b d");

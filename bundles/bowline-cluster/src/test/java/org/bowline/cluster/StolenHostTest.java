@@ -15,6 +15,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
@@ -73,6 +74,19 @@ class StolenHostTest extends RotationScenario {
         assertThat(trackFromNow(a).update(a.view()).title())
                 .as("a restarted agent cannot tell which change the theft belongs to")
                 .doesNotContain("stolen");
+    }
+
+    @Test
+    void aTheftIsNamedWhenItIsRepeatedAfterATakeoverLostIt() throws IOException {
+        ClusterView withoutTheft = a.view();
+        b.driver.rotation = Optional.of("Never finishing");
+        a.change(new ClusterChange.Remove(c.id(), true));
+        ClusterView withTheft = a.view();
+        ClusterProgress restarted = trackFromNow(a);
+        restarted.update(withTheft);
+        restarted.update(withoutTheft);
+
+        assertThat(restarted.update(withTheft).title()).startsWith("Remove a stolen host");
     }
 
     private static ClusterProgress trackFromNow(TestAgent agent) {
