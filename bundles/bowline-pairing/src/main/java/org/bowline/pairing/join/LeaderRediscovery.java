@@ -34,7 +34,7 @@ final class LeaderRediscovery {
             "leader-in-other-group",
             409,
             "The leader is no longer in this host's group",
-            "If this host still shows that it is linked, unlink it. Then link it again. A node of a cluster cannot unlink itself. If the leader was restored from a backup, link another host to it first, and then try again. Otherwise, take over on this node.");
+            "If this host still shows that it is linked, unlink it. Then link it again. A node of a cluster cannot unlink itself. If the whole site was restored with its cluster, link another host to the leader first, and then try again. Otherwise, also after the restore of a single host, take over on this node.");
     private static final RefusalType REPLACED = RefusalType.of(
             "link-replaced",
             409,
