@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,12 +25,17 @@ final class CniPlugin {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final Path script;
+    private final Path state;
     private final Backoff checks = new Backoff(System::nanoTime, CHECK_INTERVAL, CHECK_INTERVAL);
     private String applied = "";
 
-    /** @param script where the driver has installed the script */
-    CniPlugin(Path script) {
+    /**
+     * @param script where the driver has installed the script
+     * @param state the script's directory, which is {@link #STATE} except in tests
+     */
+    CniPlugin(Path script, Path state) {
         this.script = script;
+        this.state = state;
     }
 
     private static String load() {
@@ -45,7 +49,7 @@ final class CniPlugin {
     /** Makes new pods wait for a ruleset that lists them, for the next 30 seconds. */
     void confirmCurrent() throws IOException {
         String pid = Long.toString(ProcessHandle.current().pid());
-        Path file = STATE.resolve("agent.pid");
+        Path file = state.resolve("agent.pid");
         if (Files.notExists(file) || !Files.readString(file).equals(pid)) {
             AtomicFiles.replace(file, pid.getBytes(StandardCharsets.US_ASCII));
         }
@@ -54,22 +58,23 @@ final class CniPlugin {
 
     /** Returns whether the ruleset in force has policies, and knows the pods. It may be that of an earlier agent. */
     boolean hasPodRules() throws IOException {
-        String current = hasRuleset() ? Files.readString(STATE.resolve("ruleset")) : "";
+        String current = hasRuleset() ? Files.readString(state.resolve("ruleset")) : "";
         return current.startsWith("# pod ") && !current.endsWith(Ruleset.CLEAR);
     }
 
     /** Returns whether a ruleset has arrived since the host started or became a node. */
     private boolean hasRuleset() {
-        return Files.exists(STATE.resolve("ruleset"));
+        return Files.exists(state.resolve("ruleset"));
     }
 
     /** Applies a ruleset atomically, unless it is already in force. */
     void apply(String ruleset) throws IOException {
         if (!ruleset.equals(applied) || !hasRuleset()) {
             applied = "";
-            Files.createDirectories(
-                    STATE, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            AtomicFiles.replace(STATE.resolve("ruleset"), ruleset.getBytes(StandardCharsets.UTF_8));
+            if (Files.notExists(state)) {
+                run("prepare"); // fails if the driver has removed the script in the meantime
+            }
+            AtomicFiles.replace(state.resolve("ruleset"), ruleset.getBytes(StandardCharsets.UTF_8));
             run("apply");
             applied = ruleset;
         }

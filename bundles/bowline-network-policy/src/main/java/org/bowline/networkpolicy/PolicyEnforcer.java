@@ -109,7 +109,7 @@ public final class PolicyEnforcer implements NetworkModule, ProtocolHandler {
             return kubernetes.clusterId().isPresent() ? INTERVAL : ReconcileLoop.IDLE;
         }
         if (plugin == null) {
-            plugin = new CniPlugin(script.get());
+            plugin = new CniPlugin(script.get(), CniPlugin.STATE);
         }
         try {
             enforce(plugin);

@@ -2,6 +2,7 @@
 # The last CNI plug-in of each pod, and the only writer of the table ip bowline-policy. It works without the agent.
 #
 #   cni-plugin           as a CNI plug-in, records which pod has an address before the pod's first process starts
+#   cni-plugin prepare   creates the directory for the state; the agent never does, because it could follow a removal
 #   cni-plugin apply     loads the ruleset, and closes the addresses whose pods it does not know yet
 #   cni-plugin repair    does the same if the table is missing
 #   cni-plugin remove    deletes the table, the state and this script
@@ -23,7 +24,18 @@ lock() {
     mkdir -p -m 700 $state $state/addresses
     exec 9>$state/lock
     flock 9
-    [ -e "$0" ] || fail "The plug-in for NetworkPolicies has been removed"
+    if [ ! -e "$0" ]; then
+        delete_state
+        fail "The plug-in for NetworkPolicies has been removed"
+    fi
+}
+
+# The agent writes without the lock, so the directory is renamed before it is emptied.
+delete_state() {
+    if [ -d $state ]; then
+        mv $state $state.$$
+        rm -r $state.$$
+    fi
 }
 
 has_table() { nft list tables | grep -qx "table $table"; }
@@ -114,6 +126,7 @@ case ${1:-${CNI_COMMAND:-}} in
         grep -rl "^$CNI_CONTAINERID " $state/addresses | xargs -r rm
         ;;
     VERSION) echo '{"cniVersion":"1.0.0","supportedVersions":["1.0.0"]}' ;;
+    prepare) lock ;;
     apply)
         lock
         apply
@@ -122,6 +135,7 @@ case ${1:-${CNI_COMMAND:-}} in
     remove)
         lock
         nft "add table $table; delete table $table"
-        rm -r "$0" $state
+        rm "$0"
+        delete_state
         ;;
 esac
