@@ -32,10 +32,12 @@ class CniPluginTest {
 
     @Test
     void aScriptThatIsRemovedWhileItRunsLeavesNoState() throws IOException {
-        Path state = directory.resolve("state");
+        // The temporary directory may be mounted with noexec, or have a space in its path.
+        Path work = Files.createTempDirectory(Path.of("target"), "cni-plugin");
+        Path state = work.resolve("state");
         String removedAtItsStart =
                 CniPlugin.SCRIPT.replace("state=" + CniPlugin.STATE, "rm \"$0\"; state='" + state + "'");
-        Path script = Path.of("target/removed-plugin"); // the temporary directory may be mounted with noexec
+        Path script = work.resolve("plugin");
         Files.writeString(script, removedAtItsStart);
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
 
