@@ -7,10 +7,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Details;
+import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.GroupView;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
+import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /**
  * The progress of the current cluster, and the outcome of the last few clusters that this host has seen since the agent
@@ -35,11 +40,14 @@ final class ClusterHistory {
     }
 
     /** Records the current state of the cluster and returns all operations, newest first. */
-    synchronized List<Operation> update(GroupView from, ClusterView view) {
+    synchronized List<Operation> update(Snapshot snapshot, ClusterView view) {
+        GroupView from = snapshot.view();
         boolean stale = from.id().equals(group) && from.revision() < revision;
         if (from.hasState() && !stale) { // an unknown or stale view does not prove that the cluster is gone
             revision = from.revision();
-            add(from.id(), view);
+            Set<HostId> stolen =
+                    snapshot.stolenFromCluster().stream().map(StolenHost::host).collect(Collectors.toSet());
+            add(from.id(), view, stolen);
         }
         List<Operation> all = new ArrayList<>(current.stream().toList());
         all.addAll(past);
@@ -51,7 +59,7 @@ final class ClusterHistory {
         return current.isPresent();
     }
 
-    private void add(String groupId, ClusterView view) {
+    private void add(String groupId, ClusterView view, Set<HostId> stolen) {
         boolean groupChanged = !groupId.equals(group);
         group = groupId;
         Optional<Details> cluster = view.cluster();
@@ -64,8 +72,8 @@ final class ClusterHistory {
             if (past.size() > MAX_PAST_OPERATIONS) {
                 past.removeLast();
             }
-            progress = cluster.map(running -> new ClusterProgress(clock, running, started));
+            progress = cluster.map(running -> new ClusterProgress(clock, running, stolen, started));
         }
-        current = progress.map(tracker -> tracker.update(view));
+        current = progress.map(tracker -> tracker.update(view, stolen));
     }
 }

@@ -38,20 +38,23 @@ final class ClusterProgress {
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
-    private List<String> theftAtStart; // the manual steps of a theft that this object did not observe
-    private List<String> earlierTheft = List.of(); // the manual steps that the previous change has listed
-    private List<String> afterTheft = List.of();
+    private final Set<HostId> stolenInThisChange = new HashSet<>();
+    private Set<HostId> stolen; // all stolen hosts of the cluster at the last update
+    private boolean firstChange = true;
     private String verb;
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
 
-    /** @param watchedSince when this module started; it does not know which changes have finished before that */
-    ClusterProgress(Clock clock, Details cluster, Instant watchedSince) {
+    /**
+     * @param stolen the hosts that have been removed from the cluster as stolen so far
+     * @param watchedSince when this module started; it does not know which changes have finished before that
+     */
+    ClusterProgress(Clock clock, Details cluster, Set<HostId> stolen, Instant watchedSince) {
         this.clock = clock;
         this.id = cluster.id();
         this.name = cluster.name();
         this.created = cluster.since();
-        this.theftAtStart = cluster.afterTheft();
+        this.stolen = stolen;
         this.since = created;
         this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : "Create";
     }
@@ -65,23 +68,41 @@ final class ClusterProgress {
                 || (cluster.since().equals(created) && cluster.name().equals(name));
     }
 
-    /** Records the current state of the cluster, or its deletion, and returns the updated operation. */
-    Operation update(ClusterView view) {
+    /**
+     * Records the current state of the cluster, or its deletion, and returns the updated operation.
+     *
+     * @param stolenNow all hosts that have been removed from the cluster as stolen
+     */
+    Operation update(ClusterView view, Set<HostId> stolenNow) {
         Optional<Details> cluster = view.cluster();
         boolean before = steps.isEmpty() && isSettled(view); // the change finished before this agent started
         Instant now = before ? created : clock.instant();
         boolean scaled = cluster.filter(this::nodesChanged).isPresent();
         String next = cluster.map(running -> verb(running.state(), scaled)).orElse(DELETE);
-        if (ended.isPresent() && (scaled || isChanging(view) || !next.equals(verb))) {
+        boolean newTheft = !stolen.containsAll(stolenNow);
+        if (ended.isPresent() && (scaled || newTheft || isChanging(view) || !next.equals(verb))) {
             begin(now);
         }
         verb = next;
-        afterTheft = cluster.map(Details::afterTheft).orElse(List.of());
+        trackThefts(stolenNow, isForming(cluster));
         cluster.ifPresentOrElse(this::addNodes, () -> leave(view));
         if (ended.isEmpty() && isSettled(view)) {
             ended = Optional.of(now);
         }
         return operation(cluster);
+    }
+
+    /** Attributes new thefts to the current change, unless that is the creation, which keeps its title. */
+    private void trackThefts(Set<HostId> stolenNow, boolean forming) {
+        if (!forming) {
+            stolenNow.stream().filter(host -> !stolen.contains(host)).forEach(stolenInThisChange::add);
+        }
+        stolenInThisChange.retainAll(stolenNow); // a takeover can lose a theft
+        stolen = stolenNow;
+    }
+
+    private static boolean isForming(Optional<Details> cluster) {
+        return cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
     }
 
     /** Whether the change is complete. Hosts that are still leaving an earlier cluster are ignored. */
@@ -118,8 +139,8 @@ final class ClusterProgress {
     /** Restarts the operation for a new change, keeping the nodes that remained after the previous change. */
     private void begin(Instant at) {
         since = at;
-        theftAtStart = List.of();
-        earlierTheft = afterTheft;
+        firstChange = false;
+        stolenInThisChange.clear();
         leaving.clear();
         ended = Optional.empty();
         steps.values().removeIf(step -> step.message().equals(LEFT));
@@ -210,27 +231,27 @@ final class ClusterProgress {
                         message));
     }
 
-    /** Returns the steps of the nodes, the remaining work, and what a theft during this change leaves to the user. */
+    /**
+     * Returns the steps of the nodes, the remaining work, and what a theft during this change leaves to the user. The
+     * first change also stands for those that this host did not observe, so it lists the steps after any theft.
+     */
     private List<Step> allSteps(Optional<Details> cluster) {
         List<Step> all = new ArrayList<>(steps.values());
         for (String work : cluster.map(Details::pending).orElse(List.of())) {
             all.add(new Step(Optional.empty(), name, Status.IN_PROGRESS, since, work));
         }
-        if (!afterTheft.equals(earlierTheft)) {
-            afterTheft.forEach(task -> all.add(new Step(Optional.empty(), "Manual step", Status.PENDING, since, task)));
+        if (firstChange || !stolenInThisChange.isEmpty()) {
+            for (String task : cluster.map(Details::afterTheft).orElse(List.of())) {
+                all.add(new Step(Optional.empty(), "Manual step", Status.PENDING, since, task));
+            }
         }
         return all;
     }
 
     private Operation operation(Optional<Details> cluster) {
-        boolean forming =
-                cluster.filter(now -> now.state() == ClusterView.State.FORMING).isPresent();
+        boolean forming = isForming(cluster);
         boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
-        boolean theft = !verb.equals(DELETE)
-                && !forming
-                && !afterTheft.isEmpty()
-                && !afterTheft.equals(theftAtStart)
-                && !afterTheft.equals(earlierTheft);
+        boolean theft = !stolenInThisChange.isEmpty() && !verb.equals(DELETE);
         Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(
                 id,

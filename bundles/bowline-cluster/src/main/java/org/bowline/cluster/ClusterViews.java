@@ -79,9 +79,7 @@ record ClusterViews(
                         .isPresent(),
                 hosts.health(cluster),
                 pending(cluster),
-                KeyPlans.manualSteps(snapshot.stolen().stream()
-                        .filter(host -> host.cluster().equals(cluster.id()))
-                        .toList()));
+                KeyPlans.manualSteps(snapshot.stolenFromCluster()));
     }
 
     private List<String> pending(Cluster cluster) {

@@ -297,7 +297,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     @Override
     public List<Operation> operations() {
         Snapshot snapshot = slices.snapshot();
-        return history.update(snapshot.view(), view(snapshot)).stream()
+        return history.update(snapshot, view(snapshot)).stream()
                 .map(operation -> Cancellation.offer(snapshot, operation))
                 .toList();
     }

@@ -15,10 +15,10 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
-import org.bowline.api.group.GroupView;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.plan.Approval;
+import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.junit.jupiter.api.Test;
 
 /** Tests how cluster changes are reported as operations. */
@@ -43,7 +43,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aTheftDoesNotRenameACreationThatCanStillBeCancelled() throws IOException {
+    void aTheftDoesNotRenameACreation() throws IOException {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b d"));
         assertThat(a.clusters().operations().get(0).title()).isEqualTo("Create cluster edge");
@@ -52,6 +52,13 @@ class ClusterProgressTest extends FiveHosts {
 
         assertThat(a.view().cluster().orElseThrow().state()).isEqualTo(ClusterView.State.FORMING);
         assertThat(a.clusters().operations().get(0).title()).isEqualTo("Create cluster edge");
+
+        b.driver.slow = false;
+
+        fleet.awaitRunning("a", "b");
+        Operation creation = a.clusters().operations().get(0);
+        assertThat(creation.title()).doesNotContain("stolen");
+        assertThat(creation.steps().toString()).contains("Disconnect d");
     }
 
     @Test
@@ -149,7 +156,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     private Operation.Step stepOfD(ClusterHistory history) {
-        return history.update(a.group.view(), a.view()).get(0).steps().stream()
+        return history.update(a.snapshot(), a.view()).get(0).steps().stream()
                 .filter(step -> step.title().equals("d"))
                 .findFirst()
                 .orElseThrow();
@@ -257,7 +264,7 @@ class ClusterProgressTest extends FiveHosts {
         a.create(fleet.roles("a", "b"));
         fleet.awaitRunning("a", "b");
         soon(() -> assertThat(ended(a)).isEqualTo("Create cluster edge: a b"));
-        GroupView before = e.group.view();
+        Snapshot before = e.snapshot();
         ClusterView first = e.view();
         history.update(before, first);
         a.change(new ClusterChange.Delete());
@@ -265,7 +272,7 @@ class ClusterProgressTest extends FiveHosts {
         a.create(fleet.roles("a", "c"));
         fleet.awaitRunning("a", "c");
 
-        List<Operation> seen = history.update(e.group.view(), e.view());
+        List<Operation> seen = history.update(e.snapshot(), e.view());
 
         assertThat(seen).extracting(Operation::title).containsExactly("Create cluster edge", "Delete cluster edge");
         assertThat(seen.get(1).steps()).allMatch(step -> step.status() == Status.COMPLETED);

@@ -12,7 +12,6 @@ import org.bowline.api.cluster.Assignment;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.operation.Operation;
-import org.bowline.cluster.state.ClusterSlices;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A cluster with the control-plane nodes a, b and c, the worker d, and the spare e. */
@@ -53,6 +52,6 @@ abstract class RotationScenario extends FiveHosts {
     }
 
     static Cluster stored(TestAgent agent) {
-        return new ClusterSlices(agent.group).snapshot().cluster().orElseThrow();
+        return agent.snapshot().cluster().orElseThrow();
     }
 }

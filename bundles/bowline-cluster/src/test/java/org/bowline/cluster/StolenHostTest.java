@@ -20,11 +20,15 @@ import org.bowline.api.cluster.StolenHost;
 import org.bowline.api.group.Change;
 import org.bowline.api.group.Commit;
 import org.bowline.api.group.SetAsideChanges;
+import org.bowline.api.identity.HostId;
+import org.bowline.api.operation.Operation;
 import org.bowline.cluster.host.ForgottenTheftCheck;
 import org.bowline.cluster.plan.KeyPlans;
 import org.junit.jupiter.api.Test;
 
 class StolenHostTest extends RotationScenario {
+    private static final String THEFT = "Remove a stolen host from cluster edge";
+
     @Test
     void anUnlinkedHostIsExpelledWithItsLastAddress() throws IOException {
         Assignment.Peer stolen = c.driver.running.orElseThrow().self();
@@ -60,37 +64,69 @@ class StolenHostTest extends RotationScenario {
         assertThat(c.group.view().voters()).containsExactlyInAnyOrder(b.id(), c.id(), e.id());
         assertThat(a.driver.secrets).containsExactly(first);
         assertThat(operation(c).steps().toString()).contains("Disconnect a", "remove the old one");
-        assertThat(operation(c).title()).startsWith("Remove a stolen host");
+        assertThat(operation(c).title()).isEqualTo(THEFT);
     }
 
     @Test
     void aTheftIsNamedAlsoByAHostThatMissedTheEndOfTheCreation() throws IOException {
-        ClusterProgress missedTheEnd = trackFromNow(a);
-        b.driver.rotation = Optional.of("Never finishing");
+        ClusterProgress missedTheEnd = trackFromNow(Set.of());
+        ClusterView rotating = rotating();
 
-        a.change(new ClusterChange.Remove(c.id(), true));
-
-        assertThat(missedTheEnd.update(a.view()).title()).startsWith("Remove a stolen host");
-        assertThat(trackFromNow(a).update(a.view()).title())
-                .as("a restarted agent cannot tell which change the theft belongs to")
-                .doesNotContain("stolen");
+        assertThat(missedTheEnd.update(rotating, Set.of(c.id())).title()).isEqualTo(THEFT);
     }
 
     @Test
-    void aTheftIsNamedWhenItIsRepeatedAfterATakeoverLostIt() throws IOException {
-        ClusterView withoutTheft = a.view();
+    void aRestartedAgentListsTheManualStepsButCannotTellWhichChangeATheftBelongsTo() throws IOException {
         b.driver.rotation = Optional.of("Never finishing");
         a.change(new ClusterChange.Remove(c.id(), true));
-        ClusterView withTheft = a.view();
-        ClusterProgress restarted = trackFromNow(a);
-        restarted.update(withTheft);
-        restarted.update(withoutTheft);
 
-        assertThat(restarted.update(withTheft).title()).startsWith("Remove a stolen host");
+        Operation operation = trackFromNow(Set.of(c.id())).update(a.view(), Set.of(c.id()));
+
+        assertThat(operation.title()).isNotEqualTo(THEFT);
+        assertThat(operation.steps().toString()).contains("Disconnect c");
     }
 
-    private static ClusterProgress trackFromNow(TestAgent agent) {
-        return new ClusterProgress(Clock.systemUTC(), agent.view().cluster().orElseThrow(), Instant.now());
+    @Test
+    void anOlderTheftIsNotNamedAfterATakeoverLostANewerOne() {
+        ClusterProgress progress = trackFromNow(Set.of());
+        progress.update(a.view(), Set.of(c.id()));
+        progress.update(a.view(), Set.of(c.id(), d.id()));
+
+        assertThat(progress.update(a.view(), Set.of(c.id())).title()).isNotEqualTo(THEFT);
+    }
+
+    @Test
+    void aTheftThatATakeoverLostIsNamedWhenItIsRepeatedDuringAnotherChange() throws IOException {
+        ClusterProgress progress = trackFromNow(Set.of());
+        progress.update(a.view(), Set.of(c.id()));
+        ClusterView rotating = rotating();
+        assertThat(progress.update(rotating, Set.of()).title()).isEqualTo("Rotate the keys of cluster edge");
+
+        assertThat(progress.update(rotating, Set.of(c.id())).title()).isEqualTo(THEFT);
+    }
+
+    @Test
+    void theChangeAfterATheftHasItsOwnTitleAndNoManualSteps() throws IOException {
+        a.change(new ClusterChange.Remove(d.id(), true));
+        awaitNewSecret(Set.of(first), a, b, c);
+        awaitCompletion(a);
+        assertThat(operation(a).title()).isEqualTo(THEFT);
+
+        rotating();
+
+        assertThat(operation(a).title()).isEqualTo("Rotate the keys of cluster edge");
+        assertThat(operation(a).steps().toString()).doesNotContain("Disconnect");
+    }
+
+    /** Starts a key rotation that never finishes. */
+    private ClusterView rotating() throws IOException {
+        b.driver.rotation = Optional.of("Never finishing");
+        a.change(ROTATE);
+        return a.view();
+    }
+
+    private ClusterProgress trackFromNow(Set<HostId> stolen) {
+        return new ClusterProgress(Clock.systemUTC(), a.view().cluster().orElseThrow(), stolen, Instant.now());
     }
 
     @Test

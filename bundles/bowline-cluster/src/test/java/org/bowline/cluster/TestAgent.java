@@ -28,6 +28,8 @@ import org.bowline.api.transport.Channel;
 import org.bowline.base.trust.TrustRule;
 import org.bowline.cluster.plan.ProviderTrust;
 import org.bowline.cluster.query.NodeQueryHandler;
+import org.bowline.cluster.state.ClusterSlices;
+import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.bowline.testkit.LoopbackPeers;
 import org.bowline.testkit.MemoryAudit;
 import org.bowline.testkit.MemoryGroup;
@@ -151,6 +153,10 @@ final class TestAgent implements Closeable {
 
     ClusterView view() {
         return clusters.view();
+    }
+
+    Snapshot snapshot() {
+        return new ClusterSlices(group).snapshot();
     }
 
     Peers peers() {

@@ -59,6 +59,14 @@ public final class ClusterSlices {
             return stolen.stream().anyMatch(one -> one.host().equals(host));
         }
 
+        /** Returns the hosts that were stolen while the current cluster existed; none if there is no cluster. */
+        public List<StolenHost> stolenFromCluster() {
+            Optional<String> id = cluster().map(Cluster::id);
+            return stolen.stream()
+                    .filter(host -> id.equals(Optional.of(host.cluster())))
+                    .toList();
+        }
+
         /** Returns the name of a host, even if it was unlinked before it had left the cluster. */
         public String name(HostId host) {
             return view.member(host)
