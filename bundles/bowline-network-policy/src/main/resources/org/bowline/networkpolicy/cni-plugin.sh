@@ -135,6 +135,8 @@ case ${1:-${CNI_COMMAND:-}} in
     remove)
         lock
         nft "add table $table; delete table $table"
+        # Nothing repeats the removal once the script is gone. If it is killed then, a later cluster must find no rules.
+        rm -f $state/ruleset $state/addresses/*
         rm "$0"
         delete_state
         ;;

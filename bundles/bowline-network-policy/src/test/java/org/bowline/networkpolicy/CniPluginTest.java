@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.bowline.base.process.SystemProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -32,19 +34,55 @@ class CniPluginTest {
 
     @Test
     void aScriptThatIsRemovedWhileItRunsLeavesNoState() throws IOException {
+        Installation plugin = install(CniPlugin.SCRIPT.replace("set -eu", "set -eu; rm \"$0\""));
+
+        assertThatIOException().isThrownBy(plugin::applyRuleset).withMessageContaining("has been removed");
+
+        assertThat(plugin.state()).doesNotExist();
+    }
+
+    @Test
+    void theRemovalDeletesTheScriptAndItsState() throws IOException {
+        Installation plugin = install(CniPlugin.SCRIPT);
+        plugin.applyRuleset();
+        assertThat(plugin.state().resolve("ruleset")).hasContent(Ruleset.CLEAR);
+
+        plugin.remove();
+
+        assertThat(plugin.script().getParent()).isEmptyDirectory();
+    }
+
+    @Test
+    void aRemovalThatIsKilledOnceTheScriptIsGoneLeavesNoRules() throws IOException {
+        Installation plugin = install(CniPlugin.SCRIPT.replace("rm \"$0\"", "rm \"$0\"; kill -9 $$"));
+        plugin.applyRuleset();
+        Path address = Files.writeString(plugin.state().resolve("addresses/10.244.0.2"), "c uid shop 10.244.0.2");
+
+        assertThatIOException().isThrownBy(plugin::remove);
+
+        assertThat(plugin.script()).doesNotExist();
+        assertThat(plugin.state().resolve("ruleset")).doesNotExist();
+        assertThat(address).doesNotExist();
+    }
+
+    /** Installs a script with its own state, and without nft, which needs root. */
+    private static Installation install(String text) throws IOException {
         // The temporary directory may be mounted with noexec, or have a space in its path.
         Path work = Files.createTempDirectory(Path.of("target"), "cni-plugin");
         Path state = work.resolve("state");
-        String removedAtItsStart =
-                CniPlugin.SCRIPT.replace("state=" + CniPlugin.STATE, "rm \"$0\"; state='" + state + "'");
         Path script = work.resolve("plugin");
-        Files.writeString(script, removedAtItsStart);
+        Files.writeString(script, text.replace("state=" + CniPlugin.STATE, "nft() { :; }; state='" + state + "'"));
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        return new Installation(script, state);
+    }
 
-        assertThatIOException()
-                .isThrownBy(() -> new CniPlugin(script, state).apply(Ruleset.CLEAR))
-                .withMessageContaining("has been removed");
+    private record Installation(Path script, Path state) {
+        void applyRuleset() throws IOException {
+            new CniPlugin(script, state).apply(Ruleset.CLEAR);
+        }
 
-        assertThat(state).doesNotExist();
+        void remove() throws IOException {
+            SystemProgram.run("nft", List.of(script.toString(), "remove"), code -> false);
+        }
     }
 }
