@@ -92,7 +92,7 @@ final class ClusterProgress {
         return operation(cluster);
     }
 
-    /** Attributes new thefts to the current change, unless that is the creation, which keeps its title. */
+    /** Attributes new thefts to the current change, unless the cluster is still being created. */
     private void trackThefts(Set<HostId> stolenNow, boolean forming) {
         if (!forming) {
             stolenNow.stream().filter(host -> !stolen.contains(host)).forEach(stolenInThisChange::add);
@@ -251,7 +251,7 @@ final class ClusterProgress {
     private Operation operation(Optional<Details> cluster) {
         boolean forming = isForming(cluster);
         boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
-        boolean theft = !stolenInThisChange.isEmpty() && !verb.equals(DELETE);
+        boolean theft = !stolenInThisChange.isEmpty() && !verb.equals(DELETE) && !cancelled;
         Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(
                 id,

@@ -43,7 +43,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aTheftDoesNotRenameACreation() throws IOException {
+    void aCreationListsTheStepsAfterATheftButIsNotNamedAfterIt() throws IOException {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b d"));
         assertThat(a.clusters().operations().get(0).title()).isEqualTo("Create cluster edge");

@@ -176,6 +176,23 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         refused(Cancellation.REFUSED, () -> a.clusters().cancel(operation().id(), TestAgent.ADMIN));
     }
 
+    @Test
+    void cancellingAnotherRemovalDoesNotReportThatOfAStolenHostAsFailed() throws IOException {
+        a.driver.canRotate = false;
+        remove();
+        awaitReason("still moving");
+        e.stop();
+        a.change(new ClusterChange.Remove(e.id(), true));
+
+        a.clusters().cancel(operation().id(), TestAgent.ADMIN);
+        moved = true; // completes the restore of the stolen host's volumes
+
+        fleet.skipUntil(Duration.ofSeconds(2), () -> operation().finished());
+        assertThat(operation().status()).isEqualTo(Operation.Status.FAILED);
+        assertThat(operation().title()).isEqualTo("Scale cluster edge");
+        assertThat(operation().steps().toString()).contains("Disconnect e");
+    }
+
     private void awaitRestore() {
         fleet.skipUntil(
                 Duration.ofSeconds(2),

@@ -80,7 +80,8 @@ class StolenHostTest extends RotationScenario {
         b.driver.rotation = Optional.of("Never finishing");
         a.change(new ClusterChange.Remove(c.id(), true));
 
-        Operation operation = trackFromNow(Set.of(c.id())).update(a.view(), Set.of(c.id()));
+        ClusterHistory restarted = new ClusterHistory(Clock.systemUTC());
+        Operation operation = restarted.update(a.snapshot(), a.view()).get(0);
 
         assertThat(operation.title()).isNotEqualTo(THEFT);
         assertThat(operation.steps().toString()).contains("Disconnect c");
@@ -116,6 +117,18 @@ class StolenHostTest extends RotationScenario {
 
         assertThat(operation(a).title()).isEqualTo("Rotate the keys of cluster edge");
         assertThat(operation(a).steps().toString()).doesNotContain("Disconnect");
+    }
+
+    @Test
+    void aTheftIsNamedAlsoIfItChangesNothingInTheCluster() throws IOException {
+        a.driver.canRotate = false;
+        awaitCompletion(a);
+
+        a.change(new ClusterChange.Remove(e.id(), true));
+
+        assertThat(operation(a).title()).isEqualTo(THEFT);
+        assertThat(operation(a).since()).isAfter(stored(a).since());
+        assertThat(operation(a).steps().toString()).contains("Disconnect e");
     }
 
     /** Starts a key rotation that never finishes. */
