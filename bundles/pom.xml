@@ -14,41 +14,43 @@
   <packaging>pom</packaging>
   <name>Bowline :: bundles</name>
 
-  <!-- The modules whose tests take longest come first, so that a parallel build is not left with one of them at its end. -->
+  <!-- A parallel build starts modules in the order in which they become ready. Those that depend on other features
+    therefore come last, and several of them can only be built one after another. Three slow modules are listed just
+    before them, so that both cores stay busy during that time. -->
   <modules>
     <module>bowline-api</module>
     <module>bowline-base</module>
     <module>bowline-spi</module>
     <module>bowline-kubernetes-client</module>
-    <module>bowline-group</module>
-    <module>bowline-local-ui</module>
-    <module>bowline-cluster</module>
-    <module>bowline-driver-process</module>
-    <module>bowline-driver-kubernetes</module>
-    <module>bowline-update</module>
     <module>bowline-content</module>
-    <module>bowline-registry</module>
     <module>bowline-rest</module>
-    <module>bowline-shell</module>
+    <module>bowline-local-ui</module>
+    <module>bowline-driver-process</module>
+    <module>bowline-registry</module>
+    <module>bowline-backup</module>
+    <module>bowline-transport-tls</module>
     <module>bowline-transport-ssh</module>
-    <module>bowline-peers</module>
-    <module>bowline-audit</module>
     <module>bowline-pairing</module>
     <module>bowline-identity</module>
-    <module>bowline-transport-tls</module>
+    <module>bowline-audit</module>
     <module>bowline-installer</module>
     <module>bowline-settings</module>
     <module>bowline-monitoring</module>
-    <module>bowline-backup</module>
     <module>bowline-power</module>
     <module>bowline-time</module>
+    <module>bowline-update</module>
+    <module>bowline-cluster</module>
+    <module>bowline-group</module>
+    <module>bowline-driver-kubernetes</module>
+    <module>bowline-peers</module>
     <module>bowline-join-tokens</module>
-    <module>bowline-applications</module>
     <module>bowline-volumes</module>
+    <module>bowline-applications</module>
     <module>bowline-ingress</module>
     <module>bowline-network-policy</module>
     <module>bowline-graphs</module>
     <module>bowline-site</module>
+    <module>bowline-shell</module>
   </modules>
 
   <!-- For a module with src/main/ui or docs; see docs/ui-extensions.md. -->
