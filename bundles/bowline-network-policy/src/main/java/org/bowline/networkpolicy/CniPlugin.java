@@ -75,7 +75,13 @@ final class CniPlugin {
                 run("prepare"); // fails if the driver has removed the script in the meantime
             }
             AtomicFiles.replace(state.resolve("ruleset"), ruleset.getBytes(StandardCharsets.UTF_8));
-            run("apply");
+            try {
+                run("apply");
+            } finally {
+                if (Files.notExists(script)) { // a removal was killed, and a later cluster must find no rules
+                    Files.deleteIfExists(state.resolve("ruleset"));
+                }
+            }
             applied = ruleset;
         }
     }

@@ -65,6 +65,16 @@ class CniPluginTest {
         assertThat(address).doesNotExist();
     }
 
+    @Test
+    void aRulesetThatArrivesAfterAKilledRemovalIsNotLeftBehind() throws IOException {
+        Installation plugin = install(CniPlugin.SCRIPT.replace("rm \"$0\"", "rm \"$0\"; kill -9 $$"));
+        assertThatIOException().isThrownBy(plugin::remove);
+
+        assertThatIOException().isThrownBy(plugin::applyRuleset);
+
+        assertThat(plugin.state().resolve("ruleset")).doesNotExist();
+    }
+
     /** Installs a script with its own state, and without nft, which needs root. */
     private static Installation install(String text) throws IOException {
         // The temporary directory may be mounted with noexec, or have a space in its path.
