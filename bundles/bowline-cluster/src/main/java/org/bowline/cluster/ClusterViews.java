@@ -79,7 +79,7 @@ record ClusterViews(
                         .isPresent(),
                 hosts.health(cluster),
                 pending(cluster),
-                KeyPlans.manualSteps(snapshot.stolenFromCluster()));
+                KeyPlans.manualSteps(cluster, snapshot.stolenFromCluster()));
     }
 
     private List<String> pending(Cluster cluster) {

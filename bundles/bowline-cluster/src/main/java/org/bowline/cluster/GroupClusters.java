@@ -3,7 +3,6 @@ package org.bowline.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -78,7 +77,6 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
         configurationPid = "bowline.cluster")
 @Designate(ocd = GroupClusters.Config.class)
 public final class GroupClusters implements Clusters, Operations, ProtocolHandler, HealthCheck {
-    private static final int ID_LENGTH = 16;
 
     @ObjectClassDefinition(name = "Bowline clusters")
     public @interface Config {
@@ -171,7 +169,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
         queries = new NodeQueries(peers, availableDrivers);
         choices = new WorkloadChoices(() -> drivers, catalog::items);
         hostRole = new RoleReconciler(slices, presence, audit, availableDrivers, secrets, folder, nanos);
-        ActingHostFailover failover = new ActingHostFailover(writer, GroupClusters::newId, nanos);
+        ActingHostFailover failover = new ActingHostFailover(writer, nanos);
         ClusterReconciler reconciler = new ClusterReconciler(
                 writer, presence, availableDrivers, failover, hostRole, audit, joinTimeout, nanos);
         hostRounds = new ReconcileLoop("bowline-cluster", this::hostRound);
@@ -245,15 +243,7 @@ public final class GroupClusters implements Clusters, Operations, ProtocolHandle
     private Draft draft(Snapshot snapshot, ClusterChange change) throws IOException {
         RoleReports reports = RoleReports.of(snapshot.view(), presence);
         ClusterChangeChecks checks = new ClusterChangeChecks(snapshot, hosts.get(), reports);
-        return new ClusterChangePlanner(snapshot, checks, queries, catalog, slices::inCatalog, GroupClusters::newId)
-                .draft(change);
-    }
-
-    private static String newId() {
-        return new SecureRandom()
-                .ints(ID_LENGTH, 'a', 'z' + 1)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        return new ClusterChangePlanner(snapshot, checks, queries, catalog, slices::inCatalog).draft(change);
     }
 
     /**

@@ -45,6 +45,27 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
+    void theStepsAfterATheftRemainExceptThoseAboutTheKeysOfTheLostCluster() throws IOException {
+        a.driver.slow = true;
+        a.create(fleet.roles("a b c", ""));
+        soon(() -> assertThat(b.group.view().voters()).hasSize(3));
+        a.change(new ClusterChange.Remove(e.id(), true));
+        assertThat(stepsAfterTheft(a)).contains("Disconnect e", "After the key rotation");
+
+        a.stop();
+        fleet.skipUntil(LONG, () -> b.driver.running.isPresent() || c.driver.running.isPresent());
+
+        soon(() -> assertThat(b.driver.running).isPresent());
+        assertThat(stepsAfterTheft(b))
+                .contains("Disconnect e", "the site's users")
+                .doesNotContain("After the key rotation", "Delete the cluster");
+    }
+
+    private static String stepsAfterTheft(TestAgent agent) {
+        return agent.view().cluster().orElseThrow().afterTheft().toString();
+    }
+
+    @Test
     void theLostFirstNodeJoinsWhenItReconnects() throws IOException {
         loseTheFirstNode();
         a.driver.slow = false;

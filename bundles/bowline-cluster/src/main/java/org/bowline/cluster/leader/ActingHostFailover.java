@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.bowline.api.Actor;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
@@ -13,6 +12,7 @@ import org.bowline.api.cluster.Cluster.Stage;
 import org.bowline.api.group.Group;
 import org.bowline.api.identity.HostId;
 import org.bowline.cluster.host.ClusterWriter;
+import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,18 +25,13 @@ public final class ActingHostFailover {
     private static final Logger LOG = LoggerFactory.getLogger(ActingHostFailover.class);
 
     private final ClusterWriter writer;
-    private final Supplier<String> ids;
     private final LongSupplier nanos;
     private Optional<HostId> missingHost = Optional.empty();
     private long since; // monotonic time at which the host was first seen to be missing
 
-    /**
-     * @param ids generates ids for new clusters
-     * @param nanos a monotonic clock
-     */
-    public ActingHostFailover(ClusterWriter writer, Supplier<String> ids, LongSupplier nanos) {
+    /** @param nanos a monotonic clock */
+    public ActingHostFailover(ClusterWriter writer, LongSupplier nanos) {
         this.writer = writer;
-        this.ids = ids;
         this.nanos = nanos;
     }
 
@@ -109,9 +104,9 @@ public final class ActingHostFailover {
      * Returns the cluster with a new first node, id and secret. When the original first node reconnects, it finds that
      * its role belongs to a different cluster, so it removes the role and joins the new cluster.
      */
-    private Cluster bootstrappedBy(HostId successor, Cluster cluster) {
+    private static Cluster bootstrappedBy(HostId successor, Cluster cluster) {
         return new Cluster(
-                ids.get(),
+                ClusterIds.nextAttempt(cluster.id()),
                 cluster.name(),
                 cluster.provider(),
                 cluster.by(),

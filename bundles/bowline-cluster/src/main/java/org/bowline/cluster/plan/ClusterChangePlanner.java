@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -34,6 +33,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.cluster.host.ClusterWriter;
 import org.bowline.cluster.query.NodeQueries;
+import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 import org.bowline.cluster.state.RollingUpgrade;
 
@@ -51,7 +51,6 @@ public final class ClusterChangePlanner {
     private final PlanTexts texts;
     private final NodeQueries queries;
     private final Catalog catalog;
-    private final Supplier<String> ids;
     private final Function<Digest, Optional<Precondition>> inCatalog;
     private final List<Plan.Missing> missing = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
@@ -67,15 +66,13 @@ public final class ClusterChangePlanner {
      *
      * @param inCatalog returns a precondition that requires a content item to still be in the catalog, or empty if the
      *     item is not in the catalog
-     * @param ids generates ids for new clusters
      */
     public ClusterChangePlanner(
             Snapshot snapshot,
             ClusterChangeChecks checks,
             NodeQueries queries,
             Catalog catalog,
-            Function<Digest, Optional<Precondition>> inCatalog,
-            Supplier<String> ids) {
+            Function<Digest, Optional<Precondition>> inCatalog) {
         this.snapshot = snapshot;
         this.view = snapshot.view();
         this.checks = checks;
@@ -83,7 +80,6 @@ public final class ClusterChangePlanner {
         this.inCatalog = inCatalog;
         this.queries = queries;
         this.catalog = catalog;
-        this.ids = ids;
     }
 
     public Draft draft(ClusterChange change) throws IOException {
@@ -152,7 +148,7 @@ public final class ClusterChangePlanner {
                 .orElse(new ParameterValues(Map.of(), List.of())); // provider() reports the unknown driver
         parameters.problems().forEach(problem -> addMissing("", Optional.of(problem)));
         Cluster next = new Cluster(
-                ids.get(),
+                ClusterIds.random(),
                 change.name(),
                 provider(change.driver(), change.content()),
                 self,

@@ -136,7 +136,7 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
             }
         }
         plan.section("What you must do yourself");
-        manualSteps(List.of(stolen)).forEach(step -> plan.change("", step));
+        manualSteps(cluster, List.of(stolen)).forEach(step -> plan.change("", step));
         return plan.build();
     }
 
@@ -166,7 +166,7 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
     }
 
     /** Lists what Bowline cannot change after the theft of these hosts. */
-    public static List<String> manualSteps(List<StolenHost> stolen) {
+    public static List<String> manualSteps(Cluster cluster, List<StolenHost> stolen) {
         if (stolen.isEmpty()) {
             return List.of();
         }
@@ -175,15 +175,7 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
         steps.add(
                 "Disconnect " + hosts
                         + " from the network. A connected host can use the cluster's keys until they are replaced, and can keep the site's addresses");
-        if (!stolen.stream().allMatch(StolenHost::rotated)) {
-            steps.add(
-                    "Delete the cluster and create it again. Its driver cannot rotate keys, so the stolen cluster secret stays valid");
-        } else {
-            steps.add(
-                    "After the key rotation, import the site's new CA on your computers, and remove the old one there");
-            steps.add(
-                    "After the key rotation, create new kubeconfigs, and restart the pods that use the Kubernetes API");
-        }
+        steps.addAll(keySteps(cluster, stolen));
         steps.addAll(List.of(
                 "Change the passwords, tokens and keys of your applications, including those in Kubernetes Secrets. Treat their data as disclosed",
                 "Change the passwords of the site's users, and any that were also used on " + hosts
@@ -193,5 +185,22 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
                         + ", such as the Local UI's certificate",
                 "Create new join tokens if you use them, and make a new site backup"));
         return steps;
+    }
+
+    /** A cluster that was bootstrapped again after a theft has keys that the stolen host never saw. */
+    private static List<String> keySteps(Cluster cluster, List<StolenHost> stolen) {
+        List<StolenHost> withKeys = stolen.stream()
+                .filter(host -> host.cluster().equals(cluster.id()))
+                .toList();
+        if (withKeys.isEmpty()) {
+            return List.of();
+        }
+        if (!withKeys.stream().allMatch(StolenHost::rotated)) {
+            return List.of(
+                    "Delete the cluster and create it again. Its driver cannot rotate keys, so the stolen cluster secret stays valid");
+        }
+        return List.of(
+                "After the key rotation, import the site's new CA on your computers, and remove the old one there",
+                "After the key rotation, create new kubeconfigs, and restart the pods that use the Kubernetes API");
     }
 }

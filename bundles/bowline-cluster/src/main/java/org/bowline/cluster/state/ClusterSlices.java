@@ -61,9 +61,9 @@ public final class ClusterSlices {
 
         /** Returns the hosts that were stolen while the current cluster existed; none if there is no cluster. */
         public List<StolenHost> stolenFromCluster() {
-            Optional<String> id = cluster().map(Cluster::id);
+            String id = cluster().map(Cluster::id).orElse("");
             return stolen.stream()
-                    .filter(host -> id.equals(Optional.of(host.cluster())))
+                    .filter(host -> ClusterIds.isSameCreation(id, host.cluster()))
                     .toList();
         }
 
