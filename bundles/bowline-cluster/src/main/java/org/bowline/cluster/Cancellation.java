@@ -12,6 +12,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.group.Attempt;
 import org.bowline.api.operation.Operation;
 import org.bowline.cluster.host.ClusterWriter;
+import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Decides which changes can be cancelled: a creation, and a removal until the node's data has been moved. */
@@ -42,22 +43,27 @@ final class Cancellation {
                 REFUSED, "You can cancel only the creation of a cluster, or a removal that is waiting for volumes");
     }
 
-    /** Returns the cluster with the given id if one of its removals can be cancelled. */
+    /** Returns the cluster of the operation with the given id if one of its removals can be cancelled. */
     static Optional<Cluster> evacuating(Snapshot snapshot, String id) {
         return snapshot.cluster()
-                .filter(cluster -> cluster.id().equals(id) && cluster.phase() == Cluster.Phase.RUNNING)
+                .filter(cluster -> ClusterIds.isSameCreation(cluster.id(), id))
+                .filter(cluster -> cluster.phase() == Cluster.Phase.RUNNING)
                 .filter(cluster -> cluster.nodes().stream().anyMatch(Cluster.Node::evacuating));
     }
 
-    /** Marks an operation as cancellable if it is waiting for an evacuation. */
+    /**
+     * Marks an operation as cancellable if it is waiting for an evacuation. It is then named after that removal,
+     * because its other changes cannot be cancelled.
+     */
     static Operation offer(Snapshot snapshot, Operation operation) {
-        if (evacuating(snapshot, operation.id()).isEmpty()) {
+        Optional<Cluster> cluster = evacuating(snapshot, operation.id());
+        if (cluster.isEmpty()) {
             return operation;
         }
         return new Operation(
                 operation.id(),
                 operation.kind(),
-                operation.title(),
+                ClusterProgress.title(ClusterProgress.SCALE, cluster.get().name()),
                 operation.status(),
                 operation.since(),
                 operation.ended(),

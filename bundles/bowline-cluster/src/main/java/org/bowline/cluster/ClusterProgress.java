@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
@@ -21,6 +22,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.operation.Operation.Step;
+import org.bowline.cluster.state.ClusterIds;
 
 /**
  * Tracks the progress of the latest change to a cluster. Times are those observed by this host, because the replicated
@@ -28,7 +30,9 @@ import org.bowline.api.operation.Operation.Step;
  * which has the cluster's id and restarts with each change. Not thread-safe.
  */
 final class ClusterProgress {
-    private static final String SCALE = "Scale";
+    static final String SCALE = "Scale";
+
+    private static final String CREATE = "Create";
     private static final String DELETE = "Delete";
     private static final String LEFT = "The host has left the cluster.";
 
@@ -41,6 +45,7 @@ final class ClusterProgress {
     private final Set<HostId> stolenInThisChange = new HashSet<>();
     private Set<HostId> stolen; // all stolen hosts of the cluster at the last update
     private boolean firstChange = true;
+    private boolean theftDuringCreation; // the removal and the rotation that follow are part of the creation
     private String verb;
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
@@ -56,7 +61,7 @@ final class ClusterProgress {
         this.created = cluster.since();
         this.stolen = stolen;
         this.since = created;
-        this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : "Create";
+        this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : CREATE;
     }
 
     /**
@@ -64,8 +69,7 @@ final class ClusterProgress {
      * is being created.
      */
     boolean isOf(Details cluster) {
-        return cluster.id().equals(id)
-                || (cluster.since().equals(created) && cluster.name().equals(name));
+        return ClusterIds.isSameCreation(cluster.id(), id);
     }
 
     /**
@@ -94,7 +98,9 @@ final class ClusterProgress {
 
     /** Attributes new thefts to the current change, unless the cluster is still being created. */
     private void trackThefts(Set<HostId> stolenNow, boolean forming) {
-        if (!forming) {
+        if (forming) {
+            theftDuringCreation = !stolenNow.isEmpty();
+        } else {
             stolenNow.stream().filter(host -> !stolen.contains(host)).forEach(stolenInThisChange::add);
         }
         stolenInThisChange.retainAll(stolenNow); // a takeover can lose a theft
@@ -140,6 +146,7 @@ final class ClusterProgress {
     private void begin(Instant at) {
         since = at;
         firstChange = false;
+        theftDuringCreation = false;
         stolenInThisChange.clear();
         leaving.clear();
         ended = Optional.empty();
@@ -159,7 +166,7 @@ final class ClusterProgress {
     /** Returns the verb for the operation's title. If no change is in progress, the last change's verb is kept. */
     private String verb(ClusterView.State state, boolean scaled) {
         return switch (state) {
-            case FORMING -> "Create";
+            case FORMING -> CREATE;
             case SCALING -> SCALE;
             case UPGRADING, UPGRADE_STOPPED -> "Upgrade";
             case ROTATING -> "Rotate the keys of";
@@ -250,18 +257,40 @@ final class ClusterProgress {
 
     private Operation operation(Optional<Details> cluster) {
         boolean forming = isForming(cluster);
-        boolean cancelled = ended.isPresent() && verb.equals(SCALE) && !leaving.isEmpty();
-        boolean theft = !stolenInThisChange.isEmpty() && !verb.equals(DELETE) && !cancelled;
+        boolean cancelled = ended.isPresent() && !verb.equals(DELETE) && !leaving.isEmpty();
         Status outcome = cancelled ? Status.FAILED : Status.COMPLETED;
         return new Operation(
                 id,
                 "cluster",
-                (theft ? "Remove a stolen host from" : verb) + " cluster " + name,
+                title(cancelled ? SCALE : mainVerb(), name),
                 ended.isPresent() ? outcome : Status.IN_PROGRESS,
                 since,
                 ended,
                 allSteps(cluster),
-                cancelled ? Optional.of(new Reason("The removal was cancelled", "")) : Optional.empty(),
+                cancelled ? Optional.of(cancellation()) : Optional.empty(),
                 forming ? Optional.of("Deletes the cluster and returns its hosts to Ready.") : Optional.empty());
+    }
+
+    static String title(String verb, String cluster) {
+        return verb + " cluster " + cluster;
+    }
+
+    /** Names a change after its cause, instead of the removal and the rotation that a theft leads to. */
+    private String mainVerb() {
+        if (verb.equals(DELETE)) {
+            return DELETE;
+        }
+        if (!stolenInThisChange.isEmpty()) {
+            return "Remove a stolen host from";
+        }
+        return theftDuringCreation ? CREATE : verb;
+    }
+
+    private Reason cancellation() {
+        String kept = leaving.stream()
+                .map(host -> Objects.requireNonNull(steps.get(host)).title())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return new Reason("The removal was cancelled for " + kept, "");
     }
 }

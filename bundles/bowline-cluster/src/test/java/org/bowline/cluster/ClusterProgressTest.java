@@ -56,8 +56,9 @@ class ClusterProgressTest extends FiveHosts {
         b.driver.slow = false;
 
         fleet.awaitRunning("a", "b");
+        soon(() -> assertThat(a.clusters().operations().get(0).finished()).isTrue());
         Operation creation = a.clusters().operations().get(0);
-        assertThat(creation.title()).doesNotContain("stolen");
+        assertThat(creation.title()).isEqualTo("Create cluster edge");
         assertThat(creation.steps().toString()).contains("Disconnect d");
     }
 
