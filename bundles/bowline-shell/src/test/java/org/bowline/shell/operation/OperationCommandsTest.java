@@ -107,6 +107,16 @@ class OperationCommandsTest {
     }
 
     @Test
+    void twoStepsWithTheSameHostAndTitleAreEachReportedOnce() throws Exception {
+        first.step("b", FakeClusters.BETA, "beta", Status.COMPLETED);
+
+        Ran result = run("op:status b --wait 1");
+
+        assertThat(result.error().lines().filter(line -> line.contains("beta")))
+                .containsExactly("  beta InProgress ", "  beta Completed ");
+    }
+
+    @Test
     void twoHostsWithTheSameNameAreEachReportedOnce() throws Exception {
         first.step("b", FakeClusters.GAMMA, "beta", Status.COMPLETED);
 

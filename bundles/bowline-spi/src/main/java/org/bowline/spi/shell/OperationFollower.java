@@ -1,7 +1,9 @@
 package org.bowline.spi.shell;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
@@ -9,8 +11,12 @@ import org.bowline.api.operation.Operations;
 
 /** Follows an operation of any module, and prints its steps and its last error on standard error. */
 public record OperationFollower(ServiceLookup services, CommandOutput out) {
-    /** Identifies a step. The title is not enough, because two hosts can have the same name. */
-    private record StepKey(Optional<HostId> host, String title) {}
+    /** Identifies a step. Two hosts can have the same name, and several steps the same host and title. */
+    private record StepKey(Optional<HostId> host, String title, int occurrence) {
+        StepKey next() {
+            return new StepKey(host, title, occurrence + 1);
+        }
+    }
 
     /**
      * Blocks until the operation has finished or is paused. See {@link ServiceWait#follow} for the exceptions.
@@ -36,8 +42,13 @@ public record OperationFollower(ServiceLookup services, CommandOutput out) {
     }
 
     private void show(Operation operation) {
+        Set<StepKey> used = new HashSet<>();
         for (Operation.Step step : operation.steps()) {
-            StepKey key = new StepKey(step.host(), step.title());
+            StepKey key = new StepKey(step.host(), step.title(), 0);
+            while (used.contains(key)) {
+                key = key.next();
+            }
+            used.add(key);
             out.progressOf(key, "  %s %s %s", step.title(), state(step.status()), step.message());
         }
         if (!isSettled(operation)) { // the caller reports the final reason
