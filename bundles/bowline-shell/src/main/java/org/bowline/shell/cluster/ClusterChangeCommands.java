@@ -55,7 +55,7 @@ public final class ClusterChangeCommands {
                         clusters.change(change, approval, out.actor(), allowed);
                         return startedMessage + followHint("cluster:status");
                     },
-                    new ClusterFollower(out, services(), this::hostNames)::follow);
+                    limit -> new ClusterFollower(out, services(), this::hostNames).follow(change, limit));
             if (change instanceof ClusterChange.Departure departure && departure.stolen() && !isDryRun()) {
                 services()
                         .find(Clusters.class)

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
+import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -32,18 +33,63 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
      * @return the exit code
      */
     int follow(Duration limit) throws RefusedException, InterruptedException {
-        Optional<ClusterView> settled = new ServiceWait<>(services, Clusters.class, Clusters::watch)
+        return awaitSettled(limit).map(this::report).orElseGet(this::timedOut);
+    }
+
+    /** Like {@link #follow(Duration)}, but fails if someone has cancelled or reverted the given change. */
+    int follow(ClusterChange change, Duration limit) throws RefusedException, InterruptedException {
+        Optional<ClusterView> settled = awaitSettled(limit);
+        if (settled.isEmpty()) {
+            return timedOut();
+        }
+        Optional<String> failure = failure(change, settled.get());
+        if (failure.isPresent()) {
+            out.warn(failure.get());
+            return BowlineCommand.REFUSED;
+        }
+        return report(settled.get());
+    }
+
+    /** The status of the cluster's operation cannot tell, because concurrent changes share it. */
+    private static Optional<String> failure(ClusterChange change, ClusterView settled) {
+        if (settled.cluster().isEmpty()) {
+            return change instanceof ClusterChange.Delete
+                    ? Optional.empty()
+                    : Optional.of("The cluster was deleted before the change had finished.");
+        }
+        ClusterView.Details cluster = settled.cluster().get();
+        if (cluster.state() == ClusterView.State.UPGRADE_STOPPED) {
+            return Optional.empty(); // the change may still continue
+        }
+        if (change instanceof ClusterChange.Departure departure) {
+            return cluster.nodes().stream()
+                    .filter(node -> node.host().equals(departure.node()))
+                    .findFirst()
+                    .map(node -> "The removal was cancelled, and " + node.name() + " is still a node.");
+        }
+        if (change instanceof ClusterChange.Upgrade upgrade
+                && !cluster.content().equals(Optional.of(upgrade.content()))) {
+            return Optional.of("The upgrade was reverted, and the cluster runs " + cluster.provider() + ".");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<ClusterView> awaitSettled(Duration limit) throws RefusedException, InterruptedException {
+        return new ServiceWait<>(services, Clusters.class, Clusters::watch)
                 .follow(
                         "The cluster",
                         clusters -> Optional.of(clusters.view()),
                         this::show,
                         ClusterView::settled,
                         limit);
-        if (settled.isEmpty()) {
-            out.warn("The change is still in progress. Check cluster:status.");
-            return BowlineCommand.TIMEOUT;
-        }
-        ClusterView view = settled.get();
+    }
+
+    private int timedOut() {
+        out.warn("The change is still in progress. Check cluster:status.");
+        return BowlineCommand.TIMEOUT;
+    }
+
+    private int report(ClusterView view) {
         if (view.cluster().isEmpty()) {
             return deleted();
         }

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("cluster");
@@ -318,11 +320,39 @@ class ClusterCommandsTest {
         assertThat(clusters.watchers).isEmpty();
     }
 
+    @Test
+    void aCancelledCreationFails() throws Exception {
+        CompletableFuture<Ran> running = create("");
+        await().until(() -> !clusters.watchers.isEmpty());
+
+        clusters.completeDeletion();
+
+        assertThat(running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS)
+                        .code())
+                .isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"remove beta", "replace beta --by gamma", "upgrade etcd.tar"})
+    void aChangeFailsIfTheClusterSettlesWithoutIt(String command) throws Exception {
+        clusters.change(PAIR, LOCAL);
+        CompletableFuture<Ran> running = start("cluster:" + command + " -y");
+        await().until(() -> !clusters.watchers.isEmpty());
+
+        clusters.setState(State.RUNNING, NodeState.RUNNING, "");
+
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).as(result.error()).isEqualTo(5);
+    }
+
     private CompletableFuture<Ran> create(String options) {
-        String line = "cluster:create demo --control-plane alpha --worker beta --provider roles-only -y";
+        return start("cluster:create demo --control-plane alpha --worker beta --provider roles-only -y" + options);
+    }
+
+    private CompletableFuture<Ran> start(String line) {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                return shell.run("", (line + options).split(" "));
+                return shell.run("", line.split(" "));
             } catch (Exception e) {
                 throw new IllegalStateException(e);
             }
