@@ -12,7 +12,6 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.group.Attempt;
 import org.bowline.api.operation.Operation;
 import org.bowline.cluster.host.ClusterWriter;
-import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Decides which changes can be cancelled: a creation, and a removal until the node's data has been moved. */
@@ -43,11 +42,10 @@ final class Cancellation {
                 REFUSED, "You can cancel only the creation of a cluster, or a removal that is waiting for volumes");
     }
 
-    /** Returns the cluster of the operation with the given id if one of its removals can be cancelled. */
+    /** Returns the cluster with the given id if one of its removals can be cancelled. */
     static Optional<Cluster> evacuating(Snapshot snapshot, String id) {
         return snapshot.cluster()
-                .filter(cluster -> ClusterIds.isSameCreation(cluster.id(), id))
-                .filter(cluster -> cluster.phase() == Cluster.Phase.RUNNING)
+                .filter(cluster -> cluster.id().equals(id) && cluster.phase() == Cluster.Phase.RUNNING)
                 .filter(cluster -> cluster.nodes().stream().anyMatch(Cluster.Node::evacuating));
     }
 

@@ -37,15 +37,14 @@ final class ClusterProgress {
     private static final String LEFT = "The host has left the cluster.";
 
     private final Clock clock;
-    private final String id;
     private final String name;
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
     private final Set<HostId> stolenInThisChange = new HashSet<>();
+    private String id;
     private Set<HostId> stolen; // all stolen hosts of the cluster at the last update
     private boolean firstChange = true;
-    private boolean theftDuringCreation; // the removal and the rotation that follow are part of the creation
     private String verb;
     private Instant since;
     private Optional<Instant> ended = Optional.empty();
@@ -79,6 +78,7 @@ final class ClusterProgress {
      */
     Operation update(ClusterView view, Set<HostId> stolenNow) {
         Optional<Details> cluster = view.cluster();
+        id = cluster.map(Details::id).orElse(id); // follows a failover, so that all hosts use the same id
         boolean before = steps.isEmpty() && isSettled(view); // the change finished before this agent started
         Instant now = before ? created : clock.instant();
         boolean scaled = cluster.filter(this::nodesChanged).isPresent();
@@ -88,7 +88,7 @@ final class ClusterProgress {
             begin(now);
         }
         verb = next;
-        trackThefts(stolenNow, isForming(cluster));
+        trackThefts(stolenNow);
         cluster.ifPresentOrElse(this::addNodes, () -> leave(view));
         if (ended.isEmpty() && isSettled(view)) {
             ended = Optional.of(now);
@@ -96,13 +96,9 @@ final class ClusterProgress {
         return operation(cluster);
     }
 
-    /** Attributes new thefts to the current change, unless the cluster is still being created. */
-    private void trackThefts(Set<HostId> stolenNow, boolean forming) {
-        if (forming) {
-            theftDuringCreation = !stolenNow.isEmpty();
-        } else {
-            stolenNow.stream().filter(host -> !stolen.contains(host)).forEach(stolenInThisChange::add);
-        }
+    /** Attributes new thefts to the current change. */
+    private void trackThefts(Set<HostId> stolenNow) {
+        stolenNow.stream().filter(host -> !stolen.contains(host)).forEach(stolenInThisChange::add);
         stolenInThisChange.retainAll(stolenNow); // a takeover can lose a theft
         stolen = stolenNow;
     }
@@ -146,7 +142,6 @@ final class ClusterProgress {
     private void begin(Instant at) {
         since = at;
         firstChange = false;
-        theftDuringCreation = false;
         stolenInThisChange.clear();
         leaving.clear();
         ended = Optional.empty();
@@ -262,7 +257,7 @@ final class ClusterProgress {
         return new Operation(
                 id,
                 "cluster",
-                title(cancelled ? SCALE : mainVerb(), name),
+                title(cancelled ? SCALE : mainVerb(forming), name),
                 ended.isPresent() ? outcome : Status.IN_PROGRESS,
                 since,
                 ended,
@@ -275,15 +270,12 @@ final class ClusterProgress {
         return verb + " cluster " + cluster;
     }
 
-    /** Names a change after its cause, instead of the removal and the rotation that a theft leads to. */
-    private String mainVerb() {
-        if (verb.equals(DELETE)) {
-            return DELETE;
-        }
-        if (!stolenInThisChange.isEmpty()) {
-            return "Remove a stolen host from";
-        }
-        return theftDuringCreation ? CREATE : verb;
+    /**
+     * Names the removal and the rotation after a theft, unless Cancel would delete the cluster or it is being deleted.
+     */
+    private String mainVerb(boolean forming) {
+        boolean theft = !stolenInThisChange.isEmpty() && !forming && !verb.equals(DELETE);
+        return theft ? "Remove a stolen host from" : verb;
     }
 
     private Reason cancellation() {
@@ -291,6 +283,7 @@ final class ClusterProgress {
                 .map(host -> Objects.requireNonNull(steps.get(host)).title())
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return new Reason("The removal was cancelled for " + kept, "");
+        String theft = stolenInThisChange.isEmpty() ? "" : ". The removal of the stolen host has completed";
+        return new Reason("The removal was cancelled for " + kept + theft, "");
     }
 }

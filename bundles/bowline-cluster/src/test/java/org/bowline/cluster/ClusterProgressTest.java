@@ -43,7 +43,7 @@ class ClusterProgressTest extends FiveHosts {
     }
 
     @Test
-    void aCreationListsTheStepsAfterATheftButIsNotNamedAfterIt() throws IOException {
+    void aTheftDuringTheCreationNamesTheOperationOnceTheClusterHasFormed() throws IOException {
         b.driver.slow = true;
         a.create(fleet.roles("a", "b d"));
         assertThat(a.clusters().operations().get(0).title()).isEqualTo("Create cluster edge");
@@ -57,9 +57,9 @@ class ClusterProgressTest extends FiveHosts {
 
         fleet.awaitRunning("a", "b");
         soon(() -> assertThat(a.clusters().operations().get(0).finished()).isTrue());
-        Operation creation = a.clusters().operations().get(0);
-        assertThat(creation.title()).isEqualTo("Create cluster edge");
-        assertThat(creation.steps().toString()).contains("Disconnect d");
+        Operation operation = a.clusters().operations().get(0);
+        assertThat(operation.title()).isEqualTo("Remove a stolen host from cluster edge");
+        assertThat(operation.steps().toString()).contains("Disconnect d");
     }
 
     @Test

@@ -20,7 +20,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.plan.Plan;
 import org.bowline.cluster.host.RoleDrivers;
-import org.bowline.cluster.state.ClusterIds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,18 +178,6 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         refused(Cancellation.REFUSED, () -> a.clusters().cancel(operation().id(), TestAgent.ADMIN));
     }
 
-    /** An operation keeps the id of the first attempt to bootstrap its cluster. */
-    @Test
-    void aRemovalCanBeCancelledWithTheIdOfAnotherAttemptButNotOfAnotherCluster() throws IOException {
-        remove();
-        awaitReason("still moving");
-
-        refused(Cancellation.REFUSED, () -> a.clusters().cancel(ClusterIds.random(), TestAgent.ADMIN));
-        a.clusters().cancel(ClusterIds.nextAttempt(operation().id()), TestAgent.ADMIN);
-
-        fleet.awaitRunning("a", "b");
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCancellationIsNotAttributedToTheRemovalOfAStolenHost(boolean canRotate) throws IOException {
@@ -208,7 +195,7 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         fleet.skipUntil(Duration.ofSeconds(2), () -> operation().finished());
         assertThat(operation().status()).isEqualTo(Operation.Status.FAILED);
         assertThat(operation().title()).isEqualTo("Scale cluster edge");
-        assertThat(operation().reason().orElseThrow().detail()).endsWith("cancelled for b");
+        assertThat(operation().reason().orElseThrow().detail()).contains("cancelled for b", "stolen");
         assertThat(operation().steps().toString()).contains("Disconnect e");
     }
 

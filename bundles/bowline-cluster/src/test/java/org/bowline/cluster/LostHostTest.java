@@ -15,6 +15,7 @@ import org.bowline.api.cluster.PendingRoleRemoval;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Group;
 import org.bowline.api.group.Slice;
+import org.bowline.api.operation.Operation;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a change completes even if the host that it depends on is lost. */
@@ -63,6 +64,15 @@ class LostHostTest extends FiveHosts {
 
     private static String stepsAfterTheft(TestAgent agent) {
         return agent.view().cluster().orElseThrow().afterTheft().toString();
+    }
+
+    @Test
+    void theOperationFollowsTheNewIdOfTheCluster() throws IOException {
+        loseTheFirstNode();
+
+        assertThat(b.clusters().operations())
+                .extracting(Operation::id)
+                .containsExactly(b.view().cluster().orElseThrow().id());
     }
 
     @Test
