@@ -1,7 +1,9 @@
 package org.bowline.shell.cluster;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bowline.api.RefusedException;
@@ -10,6 +12,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.Clusters;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.ColouredText;
@@ -61,17 +64,26 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
         if (cluster.state() == ClusterView.State.UPGRADE_STOPPED) {
             return Optional.empty(); // the change may still continue
         }
-        if (change instanceof ClusterChange.Departure departure) {
-            return cluster.nodes().stream()
-                    .filter(node -> node.host().equals(departure.node()))
-                    .findFirst()
-                    .map(node -> "The removal was cancelled, and " + node.name() + " is still a node.");
+        Map<HostId, String> nodes = cluster.nodes().stream().collect(Collectors.toMap(Node::host, Node::name));
+        if (change instanceof ClusterChange.Departure departure && nodes.containsKey(departure.node())) {
+            return Optional.of(nodes.get(departure.node())
+                    + " is still a node. Its removal was cancelled, or it was added again.");
+        }
+        if (!nodes.keySet().containsAll(joining(change))) {
+            return Optional.of("A new node was removed again before the change had finished.");
         }
         if (change instanceof ClusterChange.Upgrade upgrade
                 && !cluster.content().equals(Optional.of(upgrade.content()))) {
             return Optional.of("The upgrade was reverted, and the cluster runs " + cluster.provider() + ".");
         }
         return Optional.empty();
+    }
+
+    private static Set<HostId> joining(ClusterChange change) {
+        if (change instanceof ClusterChange.Add add) {
+            return add.nodes().keySet();
+        }
+        return change instanceof ClusterChange.Replace replace ? Set.of(replace.by()) : Set.of();
     }
 
     private Optional<ClusterView> awaitSettled(Duration limit) throws RefusedException, InterruptedException {

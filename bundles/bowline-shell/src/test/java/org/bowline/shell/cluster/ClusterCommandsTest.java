@@ -333,7 +333,7 @@ class ClusterCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"remove beta", "replace beta --by gamma", "upgrade etcd.tar"})
+    @ValueSource(strings = {"remove beta", "replace beta --by gamma", "add --worker gamma", "upgrade etcd.tar"})
     void aChangeFailsIfTheClusterSettlesWithoutIt(String command) throws Exception {
         clusters.change(PAIR, LOCAL);
         CompletableFuture<Ran> running = start("cluster:" + command + " -y");
