@@ -12,6 +12,7 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.group.Attempt;
 import org.bowline.api.operation.Operation;
 import org.bowline.cluster.host.ClusterWriter;
+import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Decides which changes can be cancelled: a creation, and a removal until the node's data has been moved. */
@@ -45,7 +46,8 @@ final class Cancellation {
     /** Returns the cluster with the given id if one of its removals can be cancelled. */
     static Optional<Cluster> evacuating(Snapshot snapshot, String id) {
         return snapshot.cluster()
-                .filter(cluster -> cluster.id().equals(id) && cluster.phase() == Cluster.Phase.RUNNING)
+                .filter(cluster -> ClusterIds.original(cluster.id()).equals(id))
+                .filter(cluster -> cluster.phase() == Cluster.Phase.RUNNING)
                 .filter(cluster -> cluster.nodes().stream().anyMatch(Cluster.Node::evacuating));
     }
 

@@ -22,7 +22,6 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.operation.Operation;
 import org.bowline.api.operation.Operation.Status;
 import org.bowline.api.operation.Operation.Step;
-import org.bowline.cluster.state.ClusterIds;
 
 /**
  * Tracks the progress of the latest change to a cluster. Times are those observed by this host, because the replicated
@@ -37,12 +36,12 @@ final class ClusterProgress {
     private static final String LEFT = "The host has left the cluster.";
 
     private final Clock clock;
+    private final String id;
     private final String name;
     private final Instant created;
     private final Map<HostId, Step> steps = new LinkedHashMap<>();
     private final Set<HostId> leaving = new HashSet<>(); // still nodes at the end only after a cancellation
     private final Set<HostId> stolenInThisChange = new HashSet<>();
-    private String id;
     private Set<HostId> stolen; // all stolen hosts of the cluster at the last update
     private boolean firstChange = true;
     private String verb;
@@ -63,12 +62,9 @@ final class ClusterProgress {
         this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : CREATE;
     }
 
-    /**
-     * Whether this object tracks the given cluster. A cluster gets a new id if its first node is lost while the cluster
-     * is being created.
-     */
+    /** Whether this object tracks the given cluster. */
     boolean isOf(Details cluster) {
-        return ClusterIds.isSameCreation(cluster.id(), id);
+        return cluster.id().equals(id);
     }
 
     /**
@@ -78,7 +74,6 @@ final class ClusterProgress {
      */
     Operation update(ClusterView view, Set<HostId> stolenNow) {
         Optional<Details> cluster = view.cluster();
-        id = cluster.map(Details::id).orElse(id); // follows a failover, so that all hosts use the same id
         boolean before = steps.isEmpty() && isSettled(view); // the change finished before this agent started
         Instant now = before ? created : clock.instant();
         boolean scaled = cluster.filter(this::nodesChanged).isPresent();

@@ -25,6 +25,7 @@ import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.bowline.cluster.plan.KeyPlans;
 import org.bowline.cluster.plan.PlanTexts;
+import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Builds the views of the cluster from one snapshot. */
@@ -61,7 +62,7 @@ record ClusterViews(
         List<ClusterView.Node> nodes =
                 cluster.nodes().stream().map(node -> node(cluster, node)).toList();
         return new Details(
-                cluster.id(),
+                ClusterIds.original(cluster.id()),
                 cluster.name(),
                 state(cluster, nodes),
                 cluster.provider().title(),

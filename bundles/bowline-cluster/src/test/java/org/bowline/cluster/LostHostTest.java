@@ -6,6 +6,7 @@ import static org.bowline.cluster.Fleet.soon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.cluster.Cluster;
@@ -67,12 +68,23 @@ class LostHostTest extends FiveHosts {
     }
 
     @Test
-    void theOperationFollowsTheNewIdOfTheCluster() throws IOException {
-        loseTheFirstNode();
+    void theOperationKeepsItsIdOnAllHostsWhenAnotherNodeBootstraps() throws IOException {
+        a.driver.slow = true;
+        a.create(fleet.roles("a b c", "d"));
+        soon(() -> assertThat(b.group.view().voters()).hasSize(3));
+        String id = a.clusters().operations().get(0).id();
 
-        assertThat(b.clusters().operations())
-                .extracting(Operation::id)
-                .containsExactly(b.view().cluster().orElseThrow().id());
+        a.stop();
+        fleet.skipUntil(LONG, () -> b.driver.running.isPresent() || c.driver.running.isPresent());
+        a.driver.slow = false;
+        a.start();
+        fleet.awaitRunning("a b c", "d");
+
+        assertThat(b.driver.running.orElseThrow().cluster()).isNotEqualTo(id);
+        for (TestAgent agent : List.of(a, b)) {
+            assertThat(agent.clusters().operations()).extracting(Operation::id).containsExactly(id);
+            assertThat(agent.view().cluster().orElseThrow().id()).isEqualTo(id);
+        }
     }
 
     @Test
@@ -130,7 +142,7 @@ class LostHostTest extends FiveHosts {
         b.driver.broken = true;
         a.create(fleet.roles("a b c", ""));
         soon(() -> assertThat(b.clusters().role()).map(RoleState::reason).hasValue("The workload is broken"));
-        String id = b.view().cluster().orElseThrow().id();
+        String id = b.snapshot().cluster().orElseThrow().id();
         a.stop();
 
         // host b's join times out after 60 s; by then, the leader-lost timeout for host a has expired
@@ -138,7 +150,7 @@ class LostHostTest extends FiveHosts {
         b.driver.broken = false;
 
         fleet.awaitRunning("a b c", "");
-        assertThat(b.view().cluster().orElseThrow().id()).isEqualTo(id);
+        assertThat(b.snapshot().cluster().orElseThrow().id()).isEqualTo(id);
     }
 
     private static String reason(TestAgent node) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The desired state of the group's cluster, stored under {@link #KEY} in the slice {@link #SLICE}. Hosts and leaders
  * reconcile towards this state. Only the cluster module writes it.
  *
- * @param id the randomly generated cluster id
+ * @param id the randomly generated cluster id; it changes if the first node is lost before it has started
  * @param name the cluster name
  * @param provider the provider that the nodes run or are being upgraded to
  * @param by the control-plane node that created the cluster. During deletion, this is the only leader: the host where

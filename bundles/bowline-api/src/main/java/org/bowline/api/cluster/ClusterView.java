@@ -46,6 +46,7 @@ public record ClusterView(
     /**
      * An existing cluster.
      *
+     * @param id the id of the cluster and of its operation; unlike {@link Cluster#id}, it never changes
      * @param state the state of the cluster
      * @param provider the title of the provider that the nodes run
      * @param driver the name of the {@link RoleDriver}

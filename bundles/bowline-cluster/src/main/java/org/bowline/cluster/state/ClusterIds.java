@@ -3,32 +3,33 @@ package org.bowline.cluster.state;
 import java.security.SecureRandom;
 
 /**
- * Generates cluster ids, which are 16 lower-case letters. The first half identifies the creation, and the second half
- * the attempt to bootstrap it, which is repeated if the first node is lost. Thread-safe.
+ * Generates cluster ids, which are 16 lower-case letters. If the first node is lost, another attempt to bootstrap the
+ * cluster appends 8 letters, so that drivers discard the earlier data. Users see only the original id. Thread-safe.
  */
 public final class ClusterIds {
-    private static final int HALF = 8;
+    private static final int LENGTH = 16;
+    private static final int SUFFIX_LENGTH = 8;
 
     private ClusterIds() {}
 
     /** Returns the id for a new cluster. */
     public static String random() {
-        return randomHalf() + randomHalf();
+        return letters(LENGTH);
     }
 
     /** Returns the id for another attempt to bootstrap a cluster. */
     public static String nextAttempt(String id) {
-        return id.substring(0, HALF) + randomHalf();
+        return original(id) + letters(SUFFIX_LENGTH);
     }
 
-    /** Whether two ids are equal, or belong to attempts to bootstrap the same cluster. */
-    public static boolean isSameCreation(String one, String other) {
-        return one.equals(other) || one.regionMatches(0, other, 0, HALF);
+    /** Returns the id that a cluster was created with. */
+    public static String original(String id) {
+        return id.substring(0, Math.min(id.length(), LENGTH));
     }
 
-    private static String randomHalf() {
+    private static String letters(int count) {
         return new SecureRandom()
-                .ints(HALF, 'a', 'z' + 1)
+                .ints(count, 'a', 'z' + 1)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
     }

@@ -61,9 +61,9 @@ public final class ClusterSlices {
 
         /** Returns the hosts that were stolen while the current cluster existed; none if there is no cluster. */
         public List<StolenHost> stolenFromCluster() {
-            String id = cluster().map(Cluster::id).orElse("");
+            Optional<String> id = cluster().map(Cluster::id).map(ClusterIds::original);
             return stolen.stream()
-                    .filter(host -> ClusterIds.isSameCreation(id, host.cluster()))
+                    .filter(host -> id.equals(Optional.of(ClusterIds.original(host.cluster()))))
                     .toList();
         }
 
