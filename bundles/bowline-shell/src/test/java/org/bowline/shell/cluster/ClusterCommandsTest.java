@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
@@ -17,47 +16,14 @@ import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.plan.Plan;
 import org.bowline.shell.FakeContent;
-import org.bowline.shell.FakePairing;
 import org.bowline.shell.server.TestShell;
 import org.bowline.shell.server.TestShell.Ran;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.FakeClusters.Request;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ClusterCommandsTest {
-    private static final List<Class<?>> COMMANDS = TestShell.commands("cluster");
-    private static final Actor LOCAL = new Actor("local", "shell");
-    private static final ClusterChange.Create PAIR = new ClusterChange.Create(
-            "demo",
-            "roles-only",
-            Optional.empty(),
-            Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE, FakeClusters.BETA, NodeRole.WORKER),
-            Map.of());
-
-    private final FakeClusters clusters = new FakeClusters();
-    private final FakePairing pairing = new FakePairing();
-    private final FakeContent content = new FakeContent();
-    private TestShell shell;
-
-    @BeforeEach
-    void openShell(@TempDir Path base) throws Exception {
-        shell = new TestShell(base);
-        shell.install(COMMANDS, clusters, pairing, content);
-        pairing.rows = List.of(
-                FakePairing.row(FakeClusters.ALPHA, "alpha", true, true),
-                FakePairing.row(FakeClusters.BETA, "beta", false, false),
-                FakePairing.row(FakeClusters.GAMMA, "gamma", false, false));
-        content.items = List.of(FakeContent.item("etcd.tar", 1, FakeClusters.PROVIDER));
-    }
-
-    @AfterEach
-    void closeShell() throws Exception {
-        shell.close();
-    }
-
+class ClusterCommandsTest extends ClusterShellScenario {
     /** Runs a command without waiting for the nodes, which never settle unless the test says so. */
     private Ran run(String line) throws Exception {
         return shell.run("", line.replace(" -y", " -y --no-wait").split(" "));

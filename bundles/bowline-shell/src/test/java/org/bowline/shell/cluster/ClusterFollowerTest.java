@@ -3,63 +3,22 @@ package org.bowline.shell.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.bowline.api.Actor;
-import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.ClusterView.State;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.pairing.HostRow;
-import org.bowline.shell.FakeContent;
 import org.bowline.shell.FakePairing;
-import org.bowline.shell.server.TestShell;
 import org.bowline.shell.server.TestShell.Ran;
 import org.bowline.testkit.AwaitDefaults;
 import org.bowline.testkit.FakeClusters;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how commands wait for a change of the cluster, and which exit code they return. */
-class ClusterFollowerTest {
-    private static final List<Class<?>> COMMANDS = TestShell.commands("cluster");
-    private static final Actor LOCAL = new Actor("local", "shell");
-    private static final ClusterChange.Create PAIR = new ClusterChange.Create(
-            "demo",
-            "roles-only",
-            Optional.empty(),
-            Map.of(FakeClusters.ALPHA, NodeRole.CONTROL_PLANE, FakeClusters.BETA, NodeRole.WORKER),
-            Map.of());
-
-    private final FakeClusters clusters = new FakeClusters();
-    private final FakePairing pairing = new FakePairing();
-    private final FakeContent content = new FakeContent();
-    private TestShell shell;
-
-    @BeforeEach
-    void openShell(@TempDir Path base) throws Exception {
-        shell = new TestShell(base);
-        shell.install(COMMANDS, clusters, pairing, content);
-        pairing.rows = List.of(
-                FakePairing.row(FakeClusters.ALPHA, "alpha", true, true),
-                FakePairing.row(FakeClusters.BETA, "beta", false, false),
-                FakePairing.row(FakeClusters.GAMMA, "gamma", false, false));
-        content.items = List.of(FakeContent.item("etcd.tar", 1, FakeClusters.PROVIDER));
-    }
-
-    @AfterEach
-    void closeShell() throws Exception {
-        shell.close();
-    }
-
+class ClusterFollowerTest extends ClusterShellScenario {
     @Test
     void waitPrintsProgressUntilAllNodesHaveJoined() throws Exception {
         CompletableFuture<Ran> running = create("");
