@@ -31,7 +31,6 @@ import org.bowline.api.operation.Operation.Step;
 final class ClusterProgress {
     static final String SCALE = "Scale";
 
-    private static final String CREATE = "Create";
     private static final String DELETE = "Delete";
     private static final String LEFT = "The host has left the cluster.";
 
@@ -59,7 +58,7 @@ final class ClusterProgress {
         this.created = cluster.since();
         this.stolen = stolen;
         this.since = created;
-        this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : CREATE;
+        this.verb = created.isBefore(watchedSince) ? "Earlier changes to" : "Create";
     }
 
     /** Whether this object tracks the given cluster. */
@@ -156,7 +155,7 @@ final class ClusterProgress {
     /** Returns the verb for the operation's title. If no change is in progress, the last change's verb is kept. */
     private String verb(ClusterView.State state, boolean scaled) {
         return switch (state) {
-            case FORMING -> CREATE;
+            case FORMING -> "Create";
             case SCALING -> SCALE;
             case UPGRADING, UPGRADE_STOPPED -> "Upgrade";
             case ROTATING -> "Rotate the keys of";

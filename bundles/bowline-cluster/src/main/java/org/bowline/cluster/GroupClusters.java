@@ -77,7 +77,6 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
         configurationPid = "bowline.cluster")
 @Designate(ocd = GroupClusters.Config.class)
 public final class GroupClusters implements Clusters, Operations, ProtocolHandler, HealthCheck {
-
     @ObjectClassDefinition(name = "Bowline clusters")
     public @interface Config {
         @AttributeDefinition(
