@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.StolenHost;
@@ -47,7 +48,7 @@ final class ClusterHistory {
             revision = from.revision();
             Set<HostId> stolen =
                     snapshot.stolenFromCluster().stream().map(StolenHost::host).collect(Collectors.toSet());
-            add(from.id(), view, stolen);
+            add(from.id(), view, stolen, leaving(snapshot));
         }
         List<Operation> all = new ArrayList<>(current.stream().toList());
         all.addAll(past);
@@ -59,7 +60,15 @@ final class ClusterHistory {
         return current.isPresent();
     }
 
-    private void add(String groupId, ClusterView view, Set<HostId> stolen) {
+    private static Set<HostId> leaving(Snapshot snapshot) {
+        return snapshot.cluster().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> node.stage() == Cluster.Stage.LEAVING)
+                .map(Cluster.Node::host)
+                .collect(Collectors.toSet());
+    }
+
+    private void add(String groupId, ClusterView view, Set<HostId> stolen, Set<HostId> leaving) {
         boolean groupChanged = !groupId.equals(group);
         group = groupId;
         Optional<Details> cluster = view.cluster();
@@ -74,6 +83,6 @@ final class ClusterHistory {
             }
             progress = cluster.map(running -> new ClusterProgress(clock, running, stolen, started));
         }
-        current = progress.map(tracker -> tracker.update(view, stolen));
+        current = progress.map(tracker -> tracker.update(view, stolen, leaving));
     }
 }

@@ -33,6 +33,7 @@ final class ClusterProgress {
 
     private static final String DELETE = "Delete";
     private static final String LEFT = "The host has left the cluster.";
+    private static final String KEPT = "The removal was cancelled.";
 
     private final Clock clock;
     private final String id;
@@ -70,8 +71,9 @@ final class ClusterProgress {
      * Records the current state of the cluster, or its deletion, and returns the updated operation.
      *
      * @param stolenNow all hosts that have been removed from the cluster as stolen
+     * @param leavingNow the nodes that are being removed, including those that the view shows only as unreachable
      */
-    Operation update(ClusterView view, Set<HostId> stolenNow) {
+    Operation update(ClusterView view, Set<HostId> stolenNow, Set<HostId> leavingNow) {
         Optional<Details> cluster = view.cluster();
         boolean before = steps.isEmpty() && isSettled(view); // the change finished before this agent started
         Instant now = before ? created : clock.instant();
@@ -83,7 +85,7 @@ final class ClusterProgress {
         }
         verb = next;
         trackThefts(stolenNow);
-        cluster.ifPresentOrElse(this::addNodes, () -> leave(view));
+        cluster.ifPresentOrElse(running -> addNodes(running, leavingNow), () -> leave(view));
         if (ended.isEmpty() && isSettled(view)) {
             ended = Optional.of(now);
         }
@@ -165,18 +167,17 @@ final class ClusterProgress {
     }
 
     /** Updates the step of each node. After the operation ends, completed steps stay completed even if a node fails. */
-    private void addNodes(Details cluster) {
+    private void addNodes(Details cluster, Set<HostId> leavingNow) {
+        leaving.addAll(leavingNow);
         Set<HostId> removed = new HashSet<>(steps.keySet());
         for (ClusterView.Node node : cluster.nodes()) {
             removed.remove(node.host());
-            if (node.state() == NodeState.LEAVING) {
-                leaving.add(node.host());
-            }
             Step before = steps.get(node.host());
             boolean done = before != null && before.status() == Status.COMPLETED;
             if (ended.isEmpty() || !done) {
                 Status status = node.outdated().isPresent() ? Status.PENDING : status(node.state());
-                step(node.host(), node.name(), status, node.reason());
+                boolean kept = leaving.contains(node.host()) && !leavingNow.contains(node.host());
+                step(node.host(), node.name(), status, kept ? (KEPT + " " + node.reason()).strip() : node.reason());
             }
         }
         removed.forEach(host -> step(host, Status.COMPLETED, LEFT));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.cluster.Fleet.refused;
 
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -197,6 +198,43 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         assertThat(operation().title()).isEqualTo("Scale cluster edge");
         assertThat(operation().reason().orElseThrow().detail()).contains("cancelled for b", "stolen");
         assertThat(operation().steps().toString()).contains("Disconnect e");
+    }
+
+    @Test
+    void aCancellationIsShownWhileAnotherChangeIsStillRunning() throws IOException {
+        c.driver.slow = true;
+        a.change(new ClusterChange.Replace(b.id(), c.id()));
+        awaitReason("still moving");
+
+        a.clusters().cancel(operation().id(), TestAgent.ADMIN);
+
+        assertThat(operation().finished()).isFalse();
+        assertThat(stepOfB()).contains("removal was cancelled");
+
+        remove();
+
+        assertThat(stepOfB()).doesNotContain("cancelled");
+    }
+
+    @Test
+    void aCancellationIsReportedByAHostThatSawTheNodeOnlyAsUnreachable() throws IOException {
+        remove();
+        awaitReason("still moving");
+        b.stop();
+        ClusterHistory restarted = new ClusterHistory(Clock.systemUTC());
+        restarted.update(a.snapshot(), a.view());
+
+        a.clusters().cancel(operation().id(), TestAgent.ADMIN);
+
+        assertThat(restarted.update(a.snapshot(), a.view()).get(0).status()).isEqualTo(Operation.Status.FAILED);
+    }
+
+    private String stepOfB() {
+        return operation().steps().stream()
+                .filter(step -> step.title().equals("b"))
+                .map(Operation.Step::message)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void awaitRestore() {

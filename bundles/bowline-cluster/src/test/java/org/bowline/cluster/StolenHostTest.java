@@ -72,7 +72,8 @@ class StolenHostTest extends RotationScenario {
         ClusterProgress missedTheEnd = trackFromNow(Set.of());
         ClusterView rotating = rotating();
 
-        assertThat(missedTheEnd.update(rotating, Set.of(c.id())).title()).isEqualTo(THEFT);
+        assertThat(missedTheEnd.update(rotating, Set.of(c.id()), Set.of()).title())
+                .isEqualTo(THEFT);
     }
 
     @Test
@@ -90,20 +91,20 @@ class StolenHostTest extends RotationScenario {
     @Test
     void anOlderTheftIsNotNamedAfterATakeoverLostANewerOne() {
         ClusterProgress progress = trackFromNow(Set.of());
-        progress.update(a.view(), Set.of(c.id()));
-        progress.update(a.view(), Set.of(c.id(), d.id()));
+        progress.update(a.view(), Set.of(c.id()), Set.of());
+        progress.update(a.view(), Set.of(c.id(), d.id()), Set.of());
 
-        assertThat(progress.update(a.view(), Set.of(c.id())).title()).isNotEqualTo(THEFT);
+        assertThat(progress.update(a.view(), Set.of(c.id()), Set.of()).title()).isNotEqualTo(THEFT);
     }
 
     @Test
     void aTheftThatATakeoverLostIsNamedWhenItIsRepeatedDuringAnotherChange() throws IOException {
         ClusterProgress progress = trackFromNow(Set.of());
-        progress.update(a.view(), Set.of(c.id()));
+        progress.update(a.view(), Set.of(c.id()), Set.of());
         ClusterView rotating = rotating();
-        assertThat(progress.update(rotating, Set.of()).title()).isEqualTo("Rotate the keys of cluster edge");
+        assertThat(progress.update(rotating, Set.of(), Set.of()).title()).isEqualTo("Rotate the keys of cluster edge");
 
-        assertThat(progress.update(rotating, Set.of(c.id())).title()).isEqualTo(THEFT);
+        assertThat(progress.update(rotating, Set.of(c.id()), Set.of()).title()).isEqualTo(THEFT);
     }
 
     @Test
