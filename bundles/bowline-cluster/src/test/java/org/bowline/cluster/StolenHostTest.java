@@ -121,6 +121,17 @@ class StolenHostTest extends RotationScenario {
     }
 
     @Test
+    void thePlanWaitsOnlyForANodeToLeave() throws IOException {
+        assertThat(plannedTheft(d)).contains("has left the cluster");
+        assertThat(plannedTheft(e)).contains("The cluster secret").doesNotContain("has left the cluster");
+    }
+
+    private String plannedTheft(TestAgent host) throws IOException {
+        ClusterChange change = new ClusterChange.Remove(host.id(), true);
+        return a.clusters().plan(change).changes().toString();
+    }
+
+    @Test
     void aTheftIsNamedAlsoIfItChangesNothingInTheCluster() throws IOException {
         a.driver.canRotate = false;
         awaitCompletion(a);

@@ -118,7 +118,9 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
         plan.change("All join tokens", "are revoked");
         Optional<Plan> keys = driverPlan(cluster);
         if (keys.isPresent()) {
-            plan.change("The cluster secret", "is replaced after " + stolen.name() + " has left the cluster");
+            boolean isNode = cluster.node(stolen.host()).isPresent();
+            String when = isNode ? " after " + stolen.name() + " has left the cluster" : "";
+            plan.change("The cluster secret", "is replaced" + when);
             plan.changes(keys.get().changes());
             keys.get().warnings().forEach(plan::warning);
             keys.get()
@@ -171,11 +173,12 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
             return List.of();
         }
         String hosts = stolen.stream().map(StolenHost::name).sorted().collect(Collectors.joining(", "));
+        List<String> keySteps = keySteps(cluster, stolen);
+        String keys = keySteps.isEmpty() ? "" : "can use the cluster's keys until they are replaced, and ";
         List<String> steps = new ArrayList<>();
-        steps.add(
-                "Disconnect " + hosts
-                        + " from the network. A connected host can use the cluster's keys until they are replaced, and can keep the site's addresses");
-        steps.addAll(keySteps(cluster, stolen));
+        steps.add("Disconnect " + hosts + " from the network. A connected host " + keys
+                + "can keep the site's addresses");
+        steps.addAll(keySteps);
         steps.addAll(List.of(
                 "Change the passwords, tokens and keys of your applications, including those in Kubernetes Secrets. Treat their data as disclosed",
                 "Change the passwords of the site's users, and any that were also used on " + hosts
