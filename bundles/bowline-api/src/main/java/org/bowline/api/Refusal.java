@@ -71,7 +71,7 @@ public enum Refusal implements RefusalType {
             409,
             5,
             "The host is in use by a cluster",
-            "Scale down the cluster first. If the host is already leaving, wait until it is Ready."),
+            "If the host is a node, scale down the cluster first. If it is already leaving, wait until it is Ready."),
     HOST_UNKNOWN(404, 4, "The host was not found", "Check the Linked Edge Hosts table."),
     USE_THE_LEADER(409, 5, "This host is not the leader", "Run this action on the leader."),
     LEADER_REACHABLE(

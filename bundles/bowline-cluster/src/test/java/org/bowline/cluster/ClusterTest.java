@@ -25,6 +25,7 @@ import org.bowline.api.group.Slice;
 import org.bowline.api.group.Takeover;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.plan.Plan;
+import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.junit.jupiter.api.Test;
 
 class ClusterTest extends FiveHosts {
@@ -328,7 +329,7 @@ class ClusterTest extends FiveHosts {
         a.create(fleet.roles("a b c", ""));
         soon(() -> assertThat(state(b, "a")).isEqualTo(ClusterView.NodeState.JOINING));
         ClusterChange replace = new ClusterChange.Replace(a.id(), e.id());
-        refused(Refusal.CONTROL_PLANE_LAST, () -> a.change(replace));
+        refused(ClusterChangeChecks.OTHERS_JOINING, () -> a.change(replace));
         b.driver.broken = true;
         c.driver.broken = true;
         a.driver.slow = false;

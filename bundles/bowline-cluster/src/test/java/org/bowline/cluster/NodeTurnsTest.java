@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.cluster.RoleState.State;
+import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.junit.jupiter.api.Test;
 
 /** Tests that nodes join and leave one at a time, and that a stuck node does not block the others. */
@@ -129,7 +129,7 @@ class NodeTurnsTest extends FiveHosts {
 
         a.change(new ClusterChange.Remove(c.id()));
 
-        refused(Refusal.CONTROL_PLANE_LAST, () -> a.change(new ClusterChange.Remove(a.id())));
+        refused(ClusterChangeChecks.OTHERS_JOINING, () -> a.change(new ClusterChange.Remove(a.id())));
         a.driver.slow = false;
         fleet.awaitRunning("a b", "");
     }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
+import org.bowline.api.RefusalType;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Cluster.Node;
 import org.bowline.api.cluster.NodeRole;
@@ -21,6 +22,12 @@ import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
 /** Checks whether a cluster change is allowed, based on a single snapshot. Never blocks. */
 public final class ClusterChangeChecks {
+    public static final RefusalType OTHERS_JOINING = RefusalType.of(
+            "control-plane-joining",
+            409,
+            "No other control-plane node has joined yet",
+            "Wait until another control-plane node is running. If none can join, delete the cluster.");
+
     private final Snapshot snapshot;
     private final GroupView view;
     private final Map<HostId, HostRow> rows;
@@ -143,7 +150,7 @@ public final class ClusterChangeChecks {
     public Optional<Reason> toReplace(Node node) {
         return node.first() && node.stage() == Cluster.Stage.JOINING
                 ? reason(
-                        Refusal.CONTROL_PLANE_LAST,
+                        noOtherRunning(node.host()),
                         view.name(node.host()) + " is bootstrapping the cluster, and no other node is running yet")
                 : Optional.empty();
     }
@@ -165,8 +172,7 @@ public final class ClusterChangeChecks {
                 .filter(node -> view.voters().contains(node.host()))
                 .toList();
         if (remaining.isEmpty()) {
-            return reason(
-                    Refusal.CONTROL_PLANE_LAST, "No control-plane node other than " + view.name(host) + " is running");
+            return reason(noOtherRunning(host), "No control-plane node other than " + view.name(host) + " is running");
         }
         List<String> lost = remaining.stream()
                 .filter(node -> !reachable(node.host()))
@@ -178,6 +184,13 @@ public final class ClusterChangeChecks {
                         Refusal.CONTROL_PLANE_LOST,
                         "Removing " + view.name(host) + " would leave no quorum. Unreachable control-plane nodes: "
                                 + String.join(", ", lost));
+    }
+
+    /** Chooses the refusal, so that its fix does not ask for a node that has already been added. */
+    private RefusalType noOtherRunning(HostId host) {
+        boolean added = snapshot.cluster().orElseThrow().nodes().stream()
+                .anyMatch(node -> node.leads() && !node.host().equals(host) && reachable(node.host()));
+        return added ? OTHERS_JOINING : Refusal.CONTROL_PLANE_LAST;
     }
 
     /** Whether a reachable node has yet to carry out its latest assignment. */
@@ -202,7 +215,7 @@ public final class ClusterChangeChecks {
         return hosts.stream().map(view::name).sorted().collect(Collectors.joining(", "));
     }
 
-    private static Optional<Reason> reason(Refusal refusal, String detail) {
+    private static Optional<Reason> reason(RefusalType refusal, String detail) {
         return Optional.of(new Reason(refusal, detail));
     }
 }
