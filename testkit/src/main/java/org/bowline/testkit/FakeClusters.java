@@ -84,6 +84,11 @@ public final class FakeClusters implements Clusters {
         watchers.forEach(Runnable::run);
     }
 
+    /** Sets what the existing cluster lists as the manual steps after a theft. */
+    public void setStepsAfterTheft(List<String> steps) {
+        cluster = cluster.map(was -> copy(was, was.state(), was.nodes(), steps));
+    }
+
     /** Deletes the cluster, returning all its hosts to Ready. */
     public void completeDeletion() {
         cluster = Optional.empty();
@@ -225,6 +230,10 @@ public final class FakeClusters implements Clusters {
         List<ClusterView.Node> nodes = was.nodes().stream()
                 .map(node -> node.host().equals(ALPHA) ? node : with(node, others, reason))
                 .toList();
+        return copy(was, state, nodes, was.afterTheft());
+    }
+
+    private static Details copy(Details was, State state, List<ClusterView.Node> nodes, List<String> afterTheft) {
         return new Details(
                 was.id(),
                 was.name(),
@@ -242,7 +251,7 @@ public final class FakeClusters implements Clusters {
                 was.hasCredentials(),
                 was.health(),
                 was.pending(),
-                was.afterTheft());
+                afterTheft);
     }
 
     private static ClusterView.Node with(ClusterView.Node was, NodeState state, String reason) {

@@ -233,11 +233,9 @@ public final class ClusterChangeCommands {
         @Override
         protected int run(CommandOutput out) throws Exception {
             HostRow host = node();
+            String what = host.name() + (stolen ? " as stolen" : " from the cluster");
             return submit(
-                    out,
-                    new ClusterChange.Remove(host.id(), stolen),
-                    "Remove " + host.name() + " from the cluster?",
-                    "Removing " + host.name() + " from the cluster.");
+                    out, new ClusterChange.Remove(host.id(), stolen), "Remove " + what + "?", "Removing " + what + ".");
         }
     }
 

@@ -75,6 +75,9 @@ public final class ClusterStatusCommand extends ListingCommand {
             details.ifPresent(report -> report.lines().forEach(out::line));
         }
         table(out, view, details);
+        if (isHumanReadable()) {
+            view.cluster().ifPresent(cluster -> printStepsAfterTheft(out, cluster.afterTheft()));
+        }
         if (waited != OK) {
             return waited;
         }
@@ -151,6 +154,20 @@ public final class ClusterStatusCommand extends ListingCommand {
         cluster.pending().forEach(work -> out.line("%s.", work));
         if (!cluster.warning().isEmpty()) {
             out.line(cluster.warning());
+        }
+    }
+
+    /** The steps remain for the life of the cluster, so the default format only refers to them. */
+    private void printStepsAfterTheft(CommandOutput out, List<String> steps) {
+        if (steps.isEmpty()) {
+            return;
+        }
+        if (isWide()) {
+            out.line("After the theft, you must take these steps yourself. Bowline does not know whether you have.");
+            steps.forEach(step -> out.line("  %s.", step));
+        } else {
+            out.line(
+                    "A host was removed as stolen. cluster:status -o wide lists the steps that you must take yourself.");
         }
     }
 

@@ -81,6 +81,28 @@ class ClusterCommandsTest extends ClusterShellScenario {
     }
 
     @Test
+    void aStolenHostIsNotSaidToLeaveTheClusterBecauseItMayNotBeANode() throws Exception {
+        clusters.change(PAIR, LOCAL);
+
+        Ran result = shell.run("", "cluster:remove", "gamma", "--stolen", "-y", "--no-wait");
+
+        assertThat(result.out() + result.error()).contains("Removing gamma as stolen.");
+    }
+
+    @Test
+    void theStatusMentionsATheftAndListsItsStepsInTheWideFormat() throws Exception {
+        clusters.change(PAIR, LOCAL);
+        assertThat(shell.run("", "cluster:status").out()).doesNotContain("stolen");
+
+        clusters.setStepsAfterTheft(List.of("Disconnect gamma"));
+
+        assertThat(shell.run("", "cluster:status").out())
+                .contains("cluster:status -o wide")
+                .doesNotContain("Disconnect gamma");
+        assertThat(shell.run("", "cluster:status", "-o", "wide").out()).contains("Disconnect gamma.");
+    }
+
+    @Test
     void upgradeRollbackAndRestartSubmitTheirChanges() throws Exception {
         clusters.change(PAIR, LOCAL);
 

@@ -49,6 +49,11 @@ public abstract class ListingCommand extends BowlineCommand {
         return !bare && ("table".equals(format) || "wide".equals(format));
     }
 
+    /** Whether the user asked for all details with {@code -o wide}. */
+    protected final boolean isWide() {
+        return "wide".equals(format);
+    }
+
     @Override
     final void checkOptions() throws UsageException {
         CommandOutput.requireFormat(format, "table", "wide", "json", "yaml", "csv");
