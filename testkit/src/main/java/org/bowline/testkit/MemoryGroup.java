@@ -66,6 +66,9 @@ public final class MemoryGroup implements Group {
         }
     }
 
+    /** Whether this host is still catching up, and therefore does not act as a voter even if it is listed as one. */
+    public volatile boolean catchingUp;
+
     private final Member self;
     private final World world;
     private final UnaryOperator<byte[]> signer;
@@ -121,7 +124,7 @@ public final class MemoryGroup implements Group {
     @Override
     public GroupView view() {
         MemoryReplicatedState now = state;
-        boolean voter = now.voters().contains(self.id());
+        boolean voter = now.voters().contains(self.id()) && !catchingUp;
         boolean member =
                 now.members().stream().anyMatch(candidate -> candidate.id().equals(self.id()));
         FeedState feed = member ? FeedState.CONNECTED : FeedState.REFUSED;

@@ -36,9 +36,8 @@ public record ClusterView(
     }
 
     /**
-     * Returns whether the cluster has settled, meaning that no node is joining, leaving, starting or being upgraded,
-     * and that every running control-plane node is a voter. An unreachable node is ignored unless it is the one being
-     * upgraded.
+     * Returns whether the cluster has settled, meaning that no node is joining, leaving, starting or being upgraded. An
+     * unreachable node is ignored unless it is the one being upgraded.
      */
     public boolean settled() {
         return cluster.stream().allMatch(Details::settled) && hosts.stream().noneMatch(Candidate::isLeaving);
@@ -132,7 +131,11 @@ public record ClusterView(
 
         private boolean settled() {
             return state == State.UPGRADE_STOPPED
-                    || (state == State.RUNNING && nodes.stream().allMatch(Node::settled));
+                    || (state == State.RUNNING
+                            && nodes.stream()
+                                    .noneMatch(node -> node.state() == NodeState.STARTING
+                                            || node.state() == NodeState.UNHEALTHY
+                                            || node.state() == NodeState.ROTATING));
         }
     }
 
@@ -194,15 +197,6 @@ public record ClusterView(
             Optional<Reason> cannotRemove) {
         public Node {
             facts = Map.copyOf(facts);
-        }
-
-        /** A new control-plane node refuses changes until it is a voter, which can be after its role has started. */
-        private boolean settled() {
-            return switch (state) {
-                case STARTING, UNHEALTHY, ROTATING -> false;
-                case RUNNING -> role == NodeRole.WORKER || deciding;
-                default -> true;
-            };
         }
     }
 

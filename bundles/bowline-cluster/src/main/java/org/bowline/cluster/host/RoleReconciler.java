@@ -60,6 +60,7 @@ public final class RoleReconciler {
     private final StateFile restored; // created by a restore; deleted when this host starts a new role
     private final LongSupplier nanos;
     private final RoleSuspension suspension;
+    private final VoterWait voterWait;
     private @Nullable Long driverMissingSince; // monotonic time
     private String lastProblem = ""; // the last logged error; empty if the last round succeeded
     private volatile Optional<Assignment> assignment = Optional.empty();
@@ -79,6 +80,7 @@ public final class RoleReconciler {
             LongSupplier nanos) {
         this.nanos = nanos;
         this.suspension = new RoleSuspension(nanos);
+        this.voterWait = new VoterWait(nanos);
         this.slices = slices;
         this.presence = presence;
         this.audit = audit;
@@ -227,7 +229,7 @@ public final class RoleReconciler {
                 change(driver, before.get(), now);
             }
             assignment = Optional.of(desired);
-            next = withHealth(driver, driver.reconcile(desired));
+            next = voterWait.apply(withHealth(driver, driver.reconcile(desired)), cluster, snapshot.view());
             keys = SecretReport.of(cluster, found.status(), driver.keyRotation().orElse(""));
         } catch (IOException | RuntimeException e) {
             LOG.debug("The cluster role is not running yet", e);
@@ -295,6 +297,7 @@ public final class RoleReconciler {
 
     private void begin(AssignedRole now, Cluster cluster, Assignment desired) throws IOException {
         String word = desired.self().role().label();
+        voterWait.reset();
         restored.delete();
         now.write(roleFile);
         secrets.keepOnly(cluster.id());

@@ -1,0 +1,57 @@
+package org.bowline.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.cluster.Fleet.soon;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.bowline.api.cluster.ClusterChange;
+import org.bowline.api.cluster.ClusterView;
+import org.bowline.api.cluster.ClusterView.NodeState;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the addition of the control-plane node b, whose role starts before it can act as a voter. */
+class NewVoterTest extends FiveHosts {
+    @BeforeEach
+    void addNode() throws IOException {
+        a.create(fleet.roles("a", "d"));
+        fleet.awaitRunning("a", "d");
+        fleet.freezeClock();
+        b.group.catchingUp = true;
+        a.change(new ClusterChange.Add(fleet.roles("b", "")));
+        soon(() -> assertThat(nodeB().reason()).contains("voter"));
+    }
+
+    @Test
+    void theChangeEndsOnlyOnceTheNodeAcceptsChanges() {
+        assertThat(nodeB().state()).isEqualTo(NodeState.JOINING);
+        assertThat(a.view().settled()).isFalse();
+        assertThat(a.clusters().operations().get(0).finished()).isFalse();
+
+        b.group.catchingUp = false;
+
+        fleet.awaitRunning("a b", "d");
+        assertThat(a.view().cluster().orElseThrow().degraded()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatCannotBecomeAVoterReportsAProblemInsteadOfBlockingTheCluster() {
+        fleet.skipUntil(Duration.ofMinutes(1), () -> a.view().settled());
+
+        assertThat(nodeB().reason()).contains("not a voter");
+        assertThat(nodeB().fix()).isNotEmpty();
+        assertThat(a.view().cluster().orElseThrow().degraded()).isPresent();
+
+        b.group.catchingUp = false;
+
+        soon(() -> assertThat(a.view().cluster().orElseThrow().degraded()).isEmpty());
+    }
+
+    private ClusterView.Node nodeB() {
+        return a.view().cluster().orElseThrow().nodes().stream()
+                .filter(node -> node.host().equals(b.id()))
+                .findFirst()
+                .orElseThrow();
+    }
+}
