@@ -89,6 +89,15 @@ public final class FakeClusters implements Clusters {
         cluster = cluster.map(was -> copy(was, was.state(), was.nodes(), steps));
     }
 
+    /** Removes a node, and reports the cluster as running. */
+    public void completeRemoval(HostId host) {
+        Details was = cluster.orElseThrow();
+        List<ClusterView.Node> remaining =
+                was.nodes().stream().filter(node -> !node.host().equals(host)).toList();
+        cluster = Optional.of(copy(was, State.RUNNING, remaining, was.afterTheft()));
+        watchers.forEach(Runnable::run);
+    }
+
     /** Deletes the cluster, returning all its hosts to Ready. */
     public void completeDeletion() {
         cluster = Optional.empty();

@@ -54,7 +54,7 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
     }
 
     /** The status of the cluster's operation cannot tell, because concurrent changes share it. */
-    private static Optional<String> failure(ClusterChange change, ClusterView settled) {
+    private Optional<String> failure(ClusterChange change, ClusterView settled) {
         if (settled.cluster().isEmpty()) {
             return change instanceof ClusterChange.Delete
                     ? Optional.empty()
@@ -69,8 +69,13 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
             return Optional.of(nodes.get(departure.node())
                     + " is still a node. Its removal was cancelled, or it was added again.");
         }
-        if (!nodes.keySet().containsAll(joining(change))) {
-            return Optional.of("A new node was removed again before the change had finished.");
+        String removed = joining(change).stream()
+                .filter(host -> !nodes.containsKey(host))
+                .map(host -> hosts.get().name(host))
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!removed.isEmpty()) {
+            return Optional.of("These new nodes were removed before the change had finished: " + removed + ".");
         }
         if (change instanceof ClusterChange.Upgrade upgrade
                 && !cluster.content().equals(Optional.of(upgrade.content()))) {
@@ -80,6 +85,9 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
     }
 
     private static Set<HostId> joining(ClusterChange change) {
+        if (change instanceof ClusterChange.Create create) {
+            return create.nodes().keySet();
+        }
         if (change instanceof ClusterChange.Add add) {
             return add.nodes().keySet();
         }

@@ -59,6 +59,18 @@ class ClusterFollowerTest extends ClusterShellScenario {
         assertThat(result.code()).as(result.error()).isEqualTo(5);
     }
 
+    @Test
+    void aCreationFailsIfOneOfItsNodesIsRemoved() throws Exception {
+        CompletableFuture<Ran> running = create("");
+        await().until(() -> !clusters.watchers.isEmpty());
+
+        clusters.completeRemoval(FakeClusters.BETA);
+
+        Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(result.code()).isEqualTo(5);
+        assertThat(result.error()).contains("had finished: beta.");
+    }
+
     private CompletableFuture<Ran> create(String options) {
         return start("cluster:create demo --control-plane alpha --worker beta --provider roles-only -y" + options);
     }
