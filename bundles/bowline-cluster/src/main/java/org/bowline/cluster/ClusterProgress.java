@@ -33,7 +33,7 @@ final class ClusterProgress {
 
     private static final String DELETE = "Delete";
     private static final String LEFT = "The host has left the cluster.";
-    private static final String KEPT = "The removal was cancelled.";
+    private static final String KEPT = "The removal was cancelled or reversed.";
 
     private final Clock clock;
     private final String id;
@@ -273,12 +273,13 @@ final class ClusterProgress {
         return theft ? "Remove a stolen host from" : verb;
     }
 
+    /** A host that was disconnected cannot tell a cancellation from a removal that was followed by an addition. */
     private Reason cancellation() {
         String kept = leaving.stream()
                 .map(host -> Objects.requireNonNull(steps.get(host)).title())
                 .sorted()
                 .collect(Collectors.joining(", "));
         String theft = stolenInThisChange.isEmpty() ? "" : ". The removal of the stolen host has completed";
-        return new Reason("The removal was cancelled for " + kept + theft, "");
+        return new Reason("Still in the cluster: " + kept + ". The removal was cancelled or reversed" + theft, "");
     }
 }

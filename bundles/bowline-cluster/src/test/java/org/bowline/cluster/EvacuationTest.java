@@ -196,7 +196,7 @@ class EvacuationTest extends FiveHosts implements ClusterStorage {
         fleet.skipUntil(Duration.ofSeconds(2), () -> operation().finished());
         assertThat(operation().status()).isEqualTo(Operation.Status.FAILED);
         assertThat(operation().title()).isEqualTo("Scale cluster edge");
-        assertThat(operation().reason().orElseThrow().detail()).contains("cancelled for b", "stolen");
+        assertThat(operation().reason().orElseThrow().detail()).contains("Still in the cluster: b", "stolen");
         assertThat(operation().steps().toString()).contains("Disconnect e");
     }
 

@@ -60,7 +60,7 @@ class LostHostTest extends FiveHosts {
         soon(() -> assertThat(b.driver.running).isPresent());
         assertThat(stepsAfterTheft(b))
                 .contains("Disconnect e", "the site's users")
-                .doesNotContain("After the key rotation", "Delete the cluster", "the cluster's keys");
+                .doesNotContain("After the key rotation", "delete the cluster", "the cluster's keys");
     }
 
     private static String stepsAfterTheft(TestAgent agent) {

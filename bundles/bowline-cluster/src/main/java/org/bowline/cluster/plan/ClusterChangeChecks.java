@@ -25,8 +25,8 @@ public final class ClusterChangeChecks {
     public static final RefusalType OTHERS_JOINING = RefusalType.of(
             "control-plane-joining",
             409,
-            "No other control-plane node has joined yet",
-            "Wait until another control-plane node is running. If none can join, delete the cluster.");
+            "The node cannot leave until another has joined",
+            "Wait for the control-plane nodes that are joining. If none of them can, add another or delete the cluster.");
 
     private final Snapshot snapshot;
     private final GroupView view;

@@ -200,7 +200,7 @@ public record KeyPlans(Snapshot snapshot, ClusterChangeChecks checks, RoleDriver
         }
         if (!withKeys.stream().allMatch(StolenHost::rotated)) {
             return List.of(
-                    "Delete the cluster and create it again. Its driver cannot rotate keys, so the stolen cluster secret stays valid");
+                    "If a stolen host has ever been a node, delete the cluster after the other steps and create it again. Its driver cannot rotate keys, so the stolen cluster secret stays valid");
         }
         return List.of(
                 "After the key rotation, import the site's new CA on your computers, and remove the old one there",

@@ -4,7 +4,8 @@ import java.security.SecureRandom;
 
 /**
  * Generates cluster ids, which are 16 lower-case letters. If the first node is lost, another attempt to bootstrap the
- * cluster appends 8 letters, so that drivers discard the earlier data. Users see only the original id. Thread-safe.
+ * cluster appends 8 letters, so that drivers discard the earlier data. The cluster's view and its operation keep the
+ * original id. Thread-safe.
  */
 public final class ClusterIds {
     private static final int LENGTH = 16;
