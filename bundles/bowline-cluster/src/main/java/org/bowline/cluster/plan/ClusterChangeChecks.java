@@ -189,7 +189,8 @@ public final class ClusterChangeChecks {
     /** Chooses the refusal, so that its fix does not ask for a node that has already been added. */
     private RefusalType noOtherRunning(HostId host) {
         boolean added = snapshot.cluster().orElseThrow().nodes().stream()
-                .anyMatch(node -> node.leads() && !node.host().equals(host) && reachable(node.host()));
+                .filter(node -> node.leads() && node.stage() != Cluster.Stage.JOINED)
+                .anyMatch(node -> !node.host().equals(host) && reachable(node.host()));
         return added ? OTHERS_JOINING : Refusal.CONTROL_PLANE_LAST;
     }
 
