@@ -1,6 +1,7 @@
 package org.bowline.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bowline.cluster.Fleet.refused;
 import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.cluster.plan.ClusterChangeChecks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,16 +38,11 @@ class NewVoterTest extends FiveHosts {
     }
 
     @Test
-    void aNodeThatCannotBecomeAVoterReportsAProblemInsteadOfBlockingTheCluster() {
-        fleet.skipUntil(Duration.ofMinutes(1), () -> a.view().settled());
+    void aNodeThatCannotBecomeAVoterDoesNotAllowTheLastOneToLeave() {
+        fleet.skipUntil(Duration.ofMinutes(1), () -> nodeB().state() != NodeState.JOINING);
 
-        assertThat(nodeB().reason()).contains("not a voter");
-        assertThat(nodeB().fix()).isNotEmpty();
-        assertThat(a.view().cluster().orElseThrow().degraded()).isPresent();
-
-        b.group.catchingUp = false;
-
-        soon(() -> assertThat(a.view().cluster().orElseThrow().degraded()).isEmpty());
+        refused(ClusterChangeChecks.OTHERS_JOINING, () -> a.change(new ClusterChange.Remove(a.id())));
+        assertThat(a.view().settled()).isFalse();
     }
 
     private ClusterView.Node nodeB() {

@@ -229,7 +229,8 @@ public final class RoleReconciler {
                 change(driver, before.get(), now);
             }
             assignment = Optional.of(desired);
-            next = voterWait.apply(withHealth(driver, driver.reconcile(desired)), cluster, snapshot.view());
+            Node node = cluster.node(snapshot.view().self()).orElseThrow();
+            next = voterWait.apply(withHealth(driver, driver.reconcile(desired)), node, snapshot.view());
             keys = SecretReport.of(cluster, found.status(), driver.keyRotation().orElse(""));
         } catch (IOException | RuntimeException e) {
             LOG.debug("The cluster role is not running yet", e);
