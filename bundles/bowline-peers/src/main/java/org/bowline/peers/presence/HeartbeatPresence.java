@@ -158,8 +158,8 @@ public final class HeartbeatPresence implements Presence, ProtocolHandler {
         if (table.isConfigured(dial, leaders, detector)) {
             return;
         }
-        Set<HostId> promoted = table.configurePeers(dial, leaders, detector);
-        links.closeAll(link -> promoted.contains(link.state.peer));
+        Set<HostId> reopen = table.configurePeers(dial, leaders, detector);
+        links.closeAll(link -> reopen.contains(link.state.peer));
         dialDesiredHosts();
         changed();
     }

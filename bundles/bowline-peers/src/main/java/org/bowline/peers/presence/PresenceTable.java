@@ -116,13 +116,14 @@ final class PresenceTable {
     /**
      * Sets the hosts to connect to and the leaders whose reports are accepted.
      *
-     * @return the new leaders; their channels must be reopened because their earlier reports about other hosts were
-     *     ignored
+     * @return the leaders whose channels must be reopened, so that they report on all hosts again. The reports of a new
+     *     leader were ignored, and a failure detector does not record what other leaders decide
      */
     synchronized Set<HostId> configurePeers(Set<HostId> dial, Set<HostId> leaders, boolean detector) {
         boolean wasDetector = isDetector();
-        Set<HostId> promoted = new HashSet<>(leaders);
-        promoted.removeIf(policy::isLeader);
+        boolean demoted = wasDetector && !detector;
+        Set<HostId> reopen = new HashSet<>(leaders);
+        reopen.removeIf(host -> policy.isLeader(host) && !demoted);
         policy.configurePeers(dial, leaders, detector, clock.getAsLong());
         for (ChannelState state : states) {
             if (detector && !wasDetector) {
@@ -132,7 +133,7 @@ final class PresenceTable {
                 state.reachability.clear();
             }
         }
-        return promoted;
+        return reopen;
     }
 
     /** Sets the members and forgets removed hosts. Returns whether anything changed. */

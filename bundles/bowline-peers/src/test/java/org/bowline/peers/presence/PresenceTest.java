@@ -206,6 +206,20 @@ class PresenceTest {
     }
 
     @Test
+    void aFormerLeaderStillReachesTheOtherFollowers() {
+        PresenceHost leader = newHost(FAST);
+        PresenceHost former = newHost(FAST);
+        PresenceHost one = newHost(FAST);
+        lead(leader, one);
+        former.presence.configurePeers(Set.of(leader.id()), Set.of(leader.id()), true);
+        await().until(() -> former.reaches(one));
+
+        former.presence.configurePeers(Set.of(leader.id()), Set.of(leader.id()), false);
+
+        await().during(FAST.silence().multipliedBy(2)).until(() -> former.reaches(one));
+    }
+
+    @Test
     void aRemovedHostIsForgottenByAll() {
         PresenceHost leader = newHost(FAST);
         PresenceHost one = newHost(FAST);
