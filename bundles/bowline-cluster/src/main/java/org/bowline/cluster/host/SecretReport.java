@@ -28,7 +28,7 @@ public record SecretReport(String hash, Secret secret, String progress) {
     }
 
     public SecretReport { // the value may come from another host
-        Objects.requireNonNull(hash, "hash");
+        hash = UntrustedText.wellFormed(Objects.requireNonNull(hash, "hash"));
         Objects.requireNonNull(secret, "secret");
         progress = UntrustedText.wellFormed(
                 progress.length() <= MAX_PROGRESS ? progress : progress.substring(0, MAX_PROGRESS - 1) + "…");
