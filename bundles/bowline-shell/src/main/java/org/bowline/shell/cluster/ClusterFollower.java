@@ -41,11 +41,12 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
 
     /** Like {@link #follow(Duration)}, but fails if someone has cancelled or reverted the given change. */
     int follow(ClusterChange change, Duration limit) throws RefusedException, InterruptedException {
+        LinkedHosts names = hosts.get(); // read first, because a host that is removed as stolen is also unlinked
         Optional<ClusterView> settled = awaitSettled(limit);
         if (settled.isEmpty()) {
             return timedOut();
         }
-        Optional<String> failure = failure(change, settled.get());
+        Optional<String> failure = failure(change, settled.get(), names);
         if (failure.isPresent()) {
             out.warn(failure.get());
             return BowlineCommand.REFUSED;
@@ -54,7 +55,7 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
     }
 
     /** The status of the cluster's operation cannot tell, because concurrent changes share it. */
-    private Optional<String> failure(ClusterChange change, ClusterView settled) {
+    private static Optional<String> failure(ClusterChange change, ClusterView settled, LinkedHosts names) {
         if (settled.cluster().isEmpty()) {
             return change instanceof ClusterChange.Delete
                     ? Optional.empty()
@@ -71,7 +72,7 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
         }
         String removed = joining(change).stream()
                 .filter(host -> !nodes.containsKey(host))
-                .map(host -> hosts.get().name(host))
+                .map(names::name)
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!removed.isEmpty()) {

@@ -64,6 +64,7 @@ class ClusterFollowerTest extends ClusterShellScenario {
         CompletableFuture<Ran> running = create("");
         await().until(() -> !clusters.watchers.isEmpty());
 
+        pairing.rows = pairing.rows.subList(0, 1); // a stolen host is also unlinked
         clusters.completeRemoval(FakeClusters.BETA);
 
         Ran result = running.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
