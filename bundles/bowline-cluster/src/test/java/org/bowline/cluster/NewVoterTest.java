@@ -6,6 +6,8 @@ import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -43,6 +45,26 @@ class NewVoterTest extends FiveHosts {
 
         refused(ClusterChangeChecks.OTHERS_JOINING, () -> a.change(new ClusterChange.Remove(a.id())));
         assertThat(a.view().settled()).isFalse();
+    }
+
+    @Test
+    void withIndependentNodesTheLastVoterIsReplacedOnlyOnceItsSuccessorAcceptsChanges() throws IOException {
+        Stream.of(a, b, c, d).forEach(agent -> agent.driver.inOrder = false);
+        c.group.catchingUp = true;
+        a.driver.cannotExpel = Set.of("d");
+        a.change(new ClusterChange.Remove(d.id()));
+
+        a.change(new ClusterChange.Replace(a.id(), c.id()));
+        soon(() -> assertThat(c.driver.running).isPresent());
+        a.driver.cannotExpel = Set.of(); // if a could leave, it would do so before d
+        fleet.skipUntil(Duration.ofSeconds(2), () -> d.driver.calls.contains("erased"));
+
+        assertThat(a.snapshot().node(a.id())).isPresent();
+
+        b.group.catchingUp = false;
+        c.group.catchingUp = false;
+
+        fleet.awaitRunning("b c", "");
     }
 
     private ClusterView.Node nodeB() {

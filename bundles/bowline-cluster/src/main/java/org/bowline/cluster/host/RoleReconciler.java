@@ -328,10 +328,10 @@ public final class RoleReconciler {
     private void report(
             AssignedRole role, RoleState next, Optional<ClusterHealth> health, @Nullable SecretReport keys) {
         ClusterHealthReport.publish(presence, role.cluster(), health);
-        presence.publish(
-                RoleReport.KEY,
-                new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading(), keys)
-                        .bytes());
+        boolean voter = slices.snapshot().view().voter();
+        RoleReport report =
+                new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading(), voter, keys);
+        presence.publish(RoleReport.KEY, report.bytes());
         boolean changed = !state.map(RoleState::state).equals(Optional.of(next.state()));
         state = Optional.of(next);
         if (changed && next.state() == RoleState.State.FAILED) {

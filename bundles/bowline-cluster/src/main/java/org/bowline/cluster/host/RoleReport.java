@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts the number of requested restarts that the host has started
  * @param upgrading whether the host knew that it was its turn in an upgrade. This distinguishes the report from an
  *     older one for the same version, as happens when an upgrade is rolled back before the host has reported on it
+ * @param voter whether the host acts as a voter. The other hosts list it as one before it does
  * @param keys the state of the node's keys; null if it is not known
  */
 public record RoleReport(
@@ -34,6 +35,7 @@ public record RoleReport(
         int version,
         int restarts,
         boolean upgrading,
+        boolean voter,
         @Nullable SecretReport keys) {
     /** The presence key. */
     public static final String KEY = "cluster";
@@ -42,7 +44,7 @@ public record RoleReport(
 
     /** Returns the report of a host without a role. */
     public static RoleReport idle(long left) {
-        return new RoleReport("", left, null, 0, 0, false, null);
+        return new RoleReport("", left, null, 0, 0, false, false, null);
     }
 
     /** Whether the report is for the given cluster and the role is in the given state. */
@@ -97,7 +99,7 @@ public record RoleReport(
     }
 
     private byte[] write(@Nullable RoleState shown) {
-        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts, upgrading, keys));
+        return Json.bytes(new RoleReport(cluster, left, shown, version, restarts, upgrading, voter, keys));
     }
 
     /** Parses a host's report. Returns empty if there is none or this release cannot read it. */

@@ -15,6 +15,7 @@ import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
+import org.bowline.cluster.host.RoleReport;
 import org.bowline.cluster.state.RollingUpgrade;
 
 /**
@@ -114,6 +115,8 @@ record ClusterTransitions(Cluster cluster, GroupView view, RoleReports hosts) {
         boolean othersRun = up.stream().anyMatch(host -> hosts.reachable(host) && hosts.runs(host, cluster.id()));
         boolean othersVote = leaders.stream()
                 .filter(node -> node.leads() && view.voters().contains(node.host()))
+                .filter(node ->
+                        hosts.report(node.host()).filter(RoleReport::voter).isPresent())
                 .anyMatch(node -> hosts.reachable(node.host())
                         && hosts.role(cluster, node).isPresent());
         boolean replaceable =

@@ -123,6 +123,7 @@ class ClusterSecretsTest {
                         0,
                         0,
                         false,
+                        true,
                         SecretReport.of(cluster, SecretReport.Secret.HELD, "Restarting"))
                 .bytes();
 
