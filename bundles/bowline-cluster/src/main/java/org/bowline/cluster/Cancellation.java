@@ -15,7 +15,7 @@ import org.bowline.cluster.host.ClusterWriter;
 import org.bowline.cluster.state.ClusterIds;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
-/** Decides which changes can be cancelled: a creation, and a removal until the node's data has been moved. */
+/** Decides which changes can be cancelled: a creation, and a removal that waits for volumes or a successor. */
 final class Cancellation {
     static final RefusalType REFUSED = RefusalType.of(
             "cluster-change-not-cancellable",
@@ -40,7 +40,8 @@ final class Cancellation {
 
     private static RefusedException refusal() {
         return new RefusedException(
-                REFUSED, "You can cancel only the creation of a cluster, or a removal that is waiting for volumes");
+                REFUSED,
+                "You can cancel only the creation of a cluster, or a removal that is waiting for volumes or a new node");
     }
 
     /** Returns the cluster with the given id if one of its removals can be cancelled. */
@@ -69,7 +70,7 @@ final class Cancellation {
                 operation.ended(),
                 operation.steps(),
                 operation.reason(),
-                Optional.of("The nodes that are waiting for their volumes to move stay in the cluster."
+                Optional.of("The nodes that are waiting to leave stay in the cluster."
                         + " Moves that have started continue, and nodes that were added stay."));
     }
 

@@ -6,8 +6,10 @@ import static org.bowline.cluster.Fleet.soon;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
@@ -24,12 +26,12 @@ class NewVoterTest extends FiveHosts {
         fleet.freezeClock();
         b.group.catchingUp = true;
         a.change(new ClusterChange.Add(fleet.roles("b", "")));
-        soon(() -> assertThat(nodeB().reason()).contains("voter"));
+        soon(() -> assertThat(node(b).reason()).contains("voter"));
     }
 
     @Test
     void theChangeEndsOnlyOnceTheNodeAcceptsChanges() {
-        assertThat(nodeB().state()).isEqualTo(NodeState.JOINING);
+        assertThat(node(b).state()).isEqualTo(NodeState.JOINING);
         assertThat(a.view().settled()).isFalse();
         assertThat(a.clusters().operations().get(0).finished()).isFalse();
 
@@ -41,7 +43,7 @@ class NewVoterTest extends FiveHosts {
 
     @Test
     void aNodeThatCannotBecomeAVoterDoesNotAllowTheLastOneToLeave() {
-        fleet.skipUntil(Duration.ofMinutes(1), () -> nodeB().state() != NodeState.JOINING);
+        fleet.skipUntil(Duration.ofMinutes(1), () -> node(b).state() != NodeState.JOINING);
 
         refused(ClusterChangeChecks.OTHERS_JOINING, () -> a.change(new ClusterChange.Remove(a.id())));
         assertThat(a.view().settled()).isFalse();
@@ -67,9 +69,39 @@ class NewVoterTest extends FiveHosts {
         fleet.awaitRunning("b c", "");
     }
 
-    private ClusterView.Node nodeB() {
+    @Test
+    void theLastWorkingNodeCanCancelItsReplacementAndRemoveTheSuccessor() throws IOException {
+        a.change(new ClusterChange.Remove(b.id()));
+        fleet.awaitRunning("a", "d");
+        c.group.catchingUp = true;
+        a.change(new ClusterChange.Replace(a.id(), c.id()));
+        soon(() -> assertThat(a.group.view().voters()).contains(c.id()));
+
+        assertThat(refused(Refusal.CONTROL_PLANE_LAST, () -> a.change(new ClusterChange.Remove(c.id()))))
+                .hasMessageContaining("cancel");
+        a.clusters().cancel(a.clusters().operations().get(0).id(), TestAgent.ADMIN);
+        a.change(new ClusterChange.Remove(c.id()));
+
+        fleet.awaitRunning("a", "d");
+        assertThat(a.driver.calls).doesNotContain("erased");
+    }
+
+    @Test
+    void aNodeThatHasLostItsVoteDoesNotCountForTheQuorumAfterARemoval() throws IOException {
+        b.group.catchingUp = false;
+        a.change(new ClusterChange.Add(fleet.roles("c", "")));
+        fleet.awaitRunning("a b c", "d");
+
+        b.group.loseLeader(Optional.of(Duration.ofMinutes(1)));
+
+        soon(() -> assertThat(node(c).cannotRemove()).isPresent());
+        refused(Refusal.CONTROL_PLANE_LOST, () -> a.change(new ClusterChange.Remove(c.id())));
+        a.change(new ClusterChange.Remove(b.id()));
+    }
+
+    private ClusterView.Node node(TestAgent agent) {
         return a.view().cluster().orElseThrow().nodes().stream()
-                .filter(node -> node.host().equals(b.id()))
+                .filter(node -> node.host().equals(agent.id()))
                 .findFirst()
                 .orElseThrow();
     }

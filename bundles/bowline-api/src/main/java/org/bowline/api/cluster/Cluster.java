@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
@@ -147,8 +148,8 @@ public record Cluster(
      * @param name the node name: a lower-case DNS label that is unique in the cluster. It is derived from the host's
      *     name when the node is added, and never changes
      * @param number the lowest number, starting at 0, that no other node had when this node was added; never changes
-     * @param evacuating whether the node is leaving, but must not be expelled until the {@link ClusterStorage} has
-     *     moved its data
+     * @param evacuating whether the node is leaving, but can still be kept. It is not expelled until it may leave and
+     *     the {@link ClusterStorage}, if any, has moved its data
      * @param lastAddress the host's last known address, which is needed to expel the node after an unlink
      */
     public record Node(
@@ -234,12 +235,20 @@ public record Cluster(
 
     /**
      * Returns the effective leaders, which are the {@link #leaders()} that are also voters. If there are none, for
-     * example after a takeover by another host, returns all voters.
+     * example after a takeover by another host, returns all voters. A node that is being replaced remains a leader
+     * until another control-plane node has joined, because a voter that is still joining may not accept changes.
      *
      * @param voters the group's current voters
      */
     public Set<HostId> leaders(Set<HostId> voters) {
-        Set<HostId> effective = leaders().stream().filter(voters::contains).collect(Collectors.toUnmodifiableSet());
+        boolean handingOver = phase == Phase.RUNNING
+                && nodes.stream().noneMatch(node -> node.leads() && node.stage() == Stage.JOINED);
+        Stream<HostId> replaced = nodes.stream()
+                .filter(node -> handingOver && node.role() == NodeRole.CONTROL_PLANE && node.evacuating())
+                .map(Node::host);
+        Set<HostId> effective = Stream.concat(leaders().stream(), replaced)
+                .filter(voters::contains)
+                .collect(Collectors.toUnmodifiableSet());
         return effective.isEmpty() ? Set.copyOf(voters) : effective;
     }
 

@@ -19,6 +19,11 @@ public record RoleDrivers(Supplier<List<RoleDriver>> all, Supplier<List<ClusterS
                 .findFirst();
     }
 
+    /** A driver that is missing, for example during an update, may have storage. */
+    public boolean mayHaveStorage(Cluster cluster) {
+        return find(cluster.provider().driver()).map(RoleDriver::hasStorage).orElse(true);
+    }
+
     public Optional<RoleDriver> find(String name) {
         return all.get().stream().filter(driver -> driver.name().equals(name)).findFirst();
     }

@@ -18,6 +18,7 @@ import org.bowline.api.cluster.ClusterHealth;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
+import org.bowline.api.group.GroupView;
 import org.bowline.api.group.Member;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.peers.Presence;
@@ -328,7 +329,8 @@ public final class RoleReconciler {
     private void report(
             AssignedRole role, RoleState next, Optional<ClusterHealth> health, @Nullable SecretReport keys) {
         ClusterHealthReport.publish(presence, role.cluster(), health);
-        boolean voter = slices.snapshot().view().voter();
+        GroupView view = slices.snapshot().view();
+        boolean voter = view.voter() && view.quorumLost().isEmpty();
         RoleReport report =
                 new RoleReport(role.cluster(), 0, next, role.version(), role.restarts(), role.upgrading(), voter, keys);
         presence.publish(RoleReport.KEY, report.bytes());

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts the number of requested restarts that the host has started
  * @param upgrading whether the host knew that it was its turn in an upgrade. This distinguishes the report from an
  *     older one for the same version, as happens when an upgrade is rolled back before the host has reported on it
- * @param voter whether the host acts as a voter. The other hosts list it as one before it does
+ * @param voter whether the host acts as a voter and has a quorum. The other hosts may list it as a voter regardless
  * @param keys the state of the node's keys; null if it is not known
  */
 public record RoleReport(

@@ -255,6 +255,13 @@ public final class ClusterReconciler {
      * The end of the evacuation is committed before the node is expelled, because a cancellation is safe until then.
      */
     private void evacuate(Snapshot snapshot, Node node) throws IOException {
+        if (drivers.mayHaveStorage(snapshot.cluster().orElseThrow())) {
+            moveData(snapshot, node);
+        }
+        replace(snapshot, node, node.leaving(false));
+    }
+
+    private void moveData(Snapshot snapshot, Node node) throws IOException {
         ClusterStorage storage = drivers.storage(snapshot.cluster().orElseThrow())
                 .orElseThrow(() -> new IOException(RoleDrivers.NO_STORAGE + " on "
                         + snapshot.view().name(snapshot.view().self())));
@@ -269,7 +276,6 @@ public final class ClusterReconciler {
         } catch (RefusedException e) {
             throw new IOException(e.getMessage(), e); // unlike a refused commit, this is shown on the node
         }
-        replace(snapshot, node, node.leaving(false));
     }
 
     private static Assignment require(Snapshot snapshot, Optional<Assignment> local) throws IOException {

@@ -172,18 +172,37 @@ public final class ClusterChangeChecks {
                 .filter(node -> view.voters().contains(node.host()))
                 .toList();
         if (remaining.isEmpty()) {
-            return reason(noOtherRunning(host), "No control-plane node other than " + view.name(host) + " is running");
+            return reason(noOtherRunning(host), describeLastNode(host));
         }
         List<String> lost = remaining.stream()
-                .filter(node -> !reachable(node.host()))
+                .filter(node -> !reachable(node.host()) || hasLostItsVote(node))
                 .map(node -> view.name(node.host()))
                 .toList();
         return 2 * lost.size() < remaining.size()
                 ? Optional.empty()
                 : reason(
                         Refusal.CONTROL_PLANE_LOST,
-                        "Removing " + view.name(host) + " would leave no quorum. Unreachable control-plane nodes: "
+                        "Removing " + view.name(host) + " would leave no quorum. Unavailable control-plane nodes: "
                                 + String.join(", ", lost));
+    }
+
+    /** This host's own report can be outdated just after a takeover, and {@link #toChange} checks its vote. */
+    private boolean hasLostItsVote(Node node) {
+        return node.stage() == Cluster.Stage.JOINED
+                && !node.host().equals(view.self())
+                && reports.report(node.host()).filter(report -> !report.voter()).isPresent();
+    }
+
+    private String describeLastNode(HostId host) {
+        Set<HostId> replaced = snapshot.cluster().orElseThrow().nodes().stream()
+                .filter(node -> node.role() == NodeRole.CONTROL_PLANE && node.evacuating())
+                .map(Node::host)
+                .filter(other -> !other.equals(host))
+                .collect(Collectors.toSet());
+        return replaced.isEmpty()
+                ? "No control-plane node other than " + view.name(host) + " is running"
+                : view.name(host) + " is the only control-plane node that is not leaving. To keep " + names(replaced)
+                        + " instead, cancel the cluster's operation first";
     }
 
     /** Chooses the refusal, so that its fix does not ask for a node that has already been added. */

@@ -58,7 +58,10 @@ record DeparturePlanner(Snapshot snapshot, ClusterChangeChecks checks, RoleDrive
         if (!data.copies().isEmpty() || (evacuates && successor.isPresent())) {
             handovers.add(new Handover(host, successor.orElse(null), data.copies(), ""));
         }
-        Cluster next = NodeLists.without(cluster, host, evacuates).withHandovers(handovers);
+        // Even without storage, a replaced node can be kept in case its successor does not start.
+        boolean awaitsSuccessor = !change.stolen() && successor.isPresent() && storage.isWorking(cluster, host);
+        Cluster next =
+                NodeLists.without(cluster, host, evacuates || awaitsSuccessor).withHandovers(handovers);
         if (!change.stolen()) {
             return new Result(next, data.plan(), Optional.empty());
         }

@@ -9,7 +9,6 @@ import org.bowline.api.Refusal;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterStorage;
-import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.plan.Plan;
 import org.bowline.cluster.host.RoleDrivers;
@@ -21,23 +20,21 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
     private static final String ROTATING =
             "The keys are being rotated, so only this host will have the key of the volumes' last snapshots. Take a site backup first, or wait for the rotation";
 
-    /** A driver that is missing, for example during an update, may have storage. */
-    private boolean mayHaveStorage(Cluster cluster) {
-        return drivers.find(cluster.provider().driver())
-                .map(RoleDriver::hasStorage)
-                .orElse(true);
-    }
-
     /** Returns whether a removal that is confirmed now first moves the node's data. */
     boolean evacuates(Cluster cluster, HostId host) {
-        boolean working = cluster.node(host)
+        return isWorking(cluster, host) && drivers.mayHaveStorage(cluster);
+    }
+
+    /** Whether the node is reachable, has joined, and has not begun to be expelled. */
+    boolean isWorking(Cluster cluster, HostId host) {
+        boolean joined = cluster.node(host)
                 .filter(node -> node.stage() == Cluster.Stage.JOINED || node.evacuating())
                 .isPresent();
-        return working && checks.reachable(host) && mayHaveStorage(cluster);
+        return joined && checks.reachable(host);
     }
 
     Plan deletion(Cluster cluster) throws IOException {
-        if (!mayHaveStorage(cluster)) {
+        if (!drivers.mayHaveStorage(cluster)) {
             return NONE;
         }
         Optional<ClusterStorage> storage = drivers.storage(cluster);
@@ -48,7 +45,7 @@ record StoragePlans(RoleDrivers drivers, ClusterChangeChecks checks) {
     /** An unreachable host that is merely removed keeps its data, because it may be added again. */
     ClusterStorage.Rescue departure(Cluster cluster, ClusterChange.Departure change, Optional<HostId> successor)
             throws IOException {
-        if (!mayHaveStorage(cluster)) {
+        if (!drivers.mayHaveStorage(cluster)) {
             return new ClusterStorage.Rescue(NONE, Map.of());
         }
         boolean restores = change.stolen() || (successor.isPresent() && !checks.reachable(change.node()));
