@@ -7,13 +7,16 @@ import static org.bowline.cluster.Fleet.soon;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bowline.api.Refusal;
 import org.bowline.api.cluster.ClusterChange;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.NodeState;
+import org.bowline.cluster.host.RoleReport;
 import org.bowline.cluster.plan.ClusterChangeChecks;
+import org.bowline.testkit.MemoryPresence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +100,36 @@ class NewVoterTest extends FiveHosts {
         soon(() -> assertThat(node(c).cannotRemove()).isPresent());
         refused(Refusal.CONTROL_PLANE_LOST, () -> a.change(new ClusterChange.Remove(c.id())));
         a.change(new ClusterChange.Remove(b.id()));
+    }
+
+    @Test
+    void aNodeThatHasNotReportedSinceItsRestartDoesNotCountForTheQuorumAfterARemoval() throws IOException {
+        b.group.catchingUp = false;
+        a.change(new ClusterChange.Add(fleet.roles("c", "")));
+        fleet.awaitRunning("a b c", "d");
+
+        b.stop();
+        b.group.simulateMissingState(OptionalLong.of(0));
+        new MemoryPresence(fleet.board, b.id(), "next boot").publish(RoleReport.KEY, new byte[0]);
+        b.start();
+
+        refused(Refusal.CONTROL_PLANE_LOST, () -> a.change(new ClusterChange.Remove(c.id())));
+    }
+
+    @Test
+    void theLastWorkingNodeCanDeleteAClusterThatIsStillForming() throws IOException {
+        a.change(new ClusterChange.Delete());
+        soon(() ->
+                assertThat(a.view().cluster().isEmpty() && a.view().settled()).isTrue());
+        d.driver.broken = true;
+        a.create(fleet.roles("a", "d"));
+        soon(() -> assertThat(node(d).state()).isEqualTo(NodeState.FAILED));
+        a.change(new ClusterChange.Replace(a.id(), b.id()));
+        soon(() -> assertThat(a.group.view().voters()).contains(b.id()));
+
+        a.change(new ClusterChange.Delete());
+
+        soon(() -> assertThat(a.view().cluster()).isEmpty());
     }
 
     private ClusterView.Node node(TestAgent agent) {

@@ -241,7 +241,7 @@ public record Cluster(
      * @param voters the group's current voters
      */
     public Set<HostId> leaders(Set<HostId> voters) {
-        boolean handingOver = phase == Phase.RUNNING
+        boolean handingOver = phase != Phase.DELETING
                 && nodes.stream().noneMatch(node -> node.leads() && node.stage() == Stage.JOINED);
         Stream<HostId> replaced = nodes.stream()
                 .filter(node -> handingOver && node.role() == NodeRole.CONTROL_PLANE && node.evacuating())

@@ -17,6 +17,7 @@ import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.GroupView;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.cluster.host.RoleReport;
 import org.bowline.cluster.leader.RoleReports;
 import org.bowline.cluster.state.ClusterSlices.Snapshot;
 
@@ -186,11 +187,14 @@ public final class ClusterChangeChecks {
                                 + String.join(", ", lost));
     }
 
-    /** This host's own report can be outdated just after a takeover, and {@link #toChange} checks its vote. */
+    /**
+     * A host that cannot open the group's state reports nothing. This host's own report can be outdated just after a
+     * takeover, and {@link #toChange} checks its vote.
+     */
     private boolean hasLostItsVote(Node node) {
         return node.stage() == Cluster.Stage.JOINED
                 && !node.host().equals(view.self())
-                && reports.report(node.host()).filter(report -> !report.voter()).isPresent();
+                && reports.report(node.host()).filter(RoleReport::voter).isEmpty();
     }
 
     private String describeLastNode(HostId host) {
