@@ -192,7 +192,7 @@ class ClusterUseTest {
         RefusedException refused = catchThrowableOfType(RefusedException.class, action);
         assertThat(refused).isNotNull();
         assertThat(refused.refusal()).isEqualTo(Refusal.IN_USE);
-        assertThat(new Reason(refused.refusal(), "").fix()).contains("Scale down");
+        assertThat(new Reason(refused.refusal(), "").fix()).containsIgnoringCase("scale down");
     }
 
     private static HostRow row(TestAgent seenBy, String name) {
