@@ -35,12 +35,12 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Makes every jar reproducible; raised with each release. -->
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- The console shows only results. Logs are in target/surefire-reports and target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Test JVMs are short-lived, so parallel GC and the C2 compiler cost more CPU than they save.
       Packaged agents still verify all bytecode. -->
-    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm.options>
+    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm.options>
     <!-- Avoids full collections while classes are loaded, and most page faults. Only Linux knows the last option. -->
     <tests.memory>-XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.memory>
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
@@ -54,8 +54,13 @@
     <!-- The Bundle-Version. To release a single module, build it with a higher version. -->
     <module.version>${project.version}</module.version>
 
-    <version.bnd>7.3.0</version.bnd>
+    <version.bnd>7.5.0</version.bnd>
+    <!-- The latest version whose distribution is on Maven Central. -->
     <version.karaf>4.4.10</version.karaf>
+    <!-- The shell of Karaf 4.4 does not run on Java 25, so the agent has the bundles of this version in its place.
+      They are listed in karaf-assembly/src/main/karaf/org.apache.karaf.features.xml. -->
+    <version.karaf.shell>4.5.0</version.karaf.shell>
+    <version.jline>4.7.1</version.jline>
     <version.jackson>2.22.4</version.jackson>
     <version.jackson.annotations>2.22</version.jackson.annotations>
     <version.snakeyaml>2.5</version.snakeyaml>
@@ -116,11 +121,10 @@
     <version.zxing>3.5.3</version.zxing>
     <version.jmh>1.37</version.jmh>
 
-    <!-- The last version that runs on JDK 17. -->
-    <version.errorprone>2.42.0</version.errorprone>
+    <version.errorprone>2.54.0</version.errorprone>
     <version.nullaway>0.14.4</version.nullaway>
     <version.jacoco>0.8.16</version.jacoco>
-    <version.spotless>3.10.4</version.spotless>
+    <version.spotless>3.12.0</version.spotless>
     <version.palantir.java.format>2.103.0</version.palantir.java.format>
   </properties>
 
@@ -349,13 +353,23 @@
       <dependency>
         <groupId>org.apache.karaf.shell</groupId>
         <artifactId>org.apache.karaf.shell.core</artifactId>
-        <version>${version.karaf}</version>
+        <version>${version.karaf.shell}</version>
         <exclusions>
           <exclusion>
             <groupId>org.apache.sshd</groupId>
             <artifactId>sshd-osgi</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.karaf.jaas</groupId>
+        <artifactId>org.apache.karaf.jaas.boot</artifactId>
+        <version>${version.karaf}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline</artifactId>
+        <version>${version.jline}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
@@ -461,31 +475,32 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
+          <!-- With exportAntProperties, 3.2.0 logs a warning for every property of this file. -->
           <version>3.1.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -496,7 +511,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${tests.jvm.options} ${tests.compilers} @{tests.coverage}</argLine>
             <!-- The default is the file system's order, which differs between machines. -->
@@ -505,7 +520,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifestFile>${project.build.outputDirectory}/META-INF/MANIFEST.MF</manifestFile>
@@ -532,6 +547,7 @@ Bundle-License: Apache-2.0
 Import-Package: org.jspecify.annotations;resolution:=optional,*
 # Declarative Services decide which components can work, not the resolver.
 -dsannotations-options: norequirements
+-fixupmessages: "Unused Export-Package instructions"
 -noextraheaders: true
 -reproducible: true
 -contract: *
@@ -552,24 +568,24 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
-          <version>1.14</version>
+          <version>1.15</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>check-build-environment</id>
@@ -579,11 +595,11 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.9,)</version>
+                  <version>[3.10,)</version>
                   <message>Build with ./mvnw, which brings its own Maven.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions>
                   <unCheckedPluginList>org.apache.maven.plugins:maven-site-plugin</unCheckedPluginList>

@@ -33,7 +33,7 @@ Usage: .ci/$gate            runs all steps, and stops at the first failure
        .ci/$gate --resume   runs the steps that have not passed yet
        .ci/$gate STEP...    runs only these steps; they use the output of build, prepare and kubernetes-inputs
        .ci/$gate --list     prints each step and its command
-Needs root on Debian, JDK 17 and micromamba. Installs everything else.
+Needs root on Debian, JDK 25 and micromamba. Installs everything else.
 END
 }
 

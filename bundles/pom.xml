@@ -195,7 +195,6 @@
               </artifactItems>
               <outputDirectory>${ui.tools}</outputDirectory>
               <markersDirectory>${ui.tools}</markersDirectory>
-              <silent>true</silent>
             </configuration>
           </execution>
         </executions>

@@ -418,7 +418,8 @@
                     <descriptor>file:${bowline.home}/system/org/bowline/bowline-features/${project.version}/bowline-features-${project.version}-features.xml</descriptor>
                   </descriptors>
                   <configuration>file:${bowline.home}/etc/config.properties</configuration>
-                  <javase>17</javase>
+                  <javase>${maven.compiler.release}</javase>
+                  <featureProcessingInstructions>${bowline.home}/etc/org.apache.karaf.features.xml</featureProcessingInstructions>
                   <framework>
                     <feature>framework</feature>
                   </framework>

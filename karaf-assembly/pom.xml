@@ -68,7 +68,15 @@
           <archiveZip>false</archiveZip>
           <archiveTarGz>true</archiveTarGz>
           <useReferenceUrls>true</useReferenceUrls>
-          <javase>17</javase>
+          <javase>${maven.compiler.release}</javase>
+          <featuresProcessing>${project.build.directory}/org.apache.karaf.features.xml</featuresProcessing>
+          <!-- Written to etc/config.properties. Karaf's plugin resolves the features before it copies custom.properties. -->
+          <config>
+            <!-- Karaf 4.4 declares no execution environment after Java 21. -->
+            <eecap-25>${eecap-21}, osgi.ee; osgi.ee="JavaSE"; version:List&lt;Version&gt;="22,23,24,25"</eecap-25>
+            <!-- The newer shell imports its own version of the principal classes, which are the same in Karaf 4.4. -->
+            <org.osgi.framework.system.packages.extra>sun.misc, org.apache.karaf.jaas.boot.principal;version=${version.karaf.shell}</org.osgi.framework.system.packages.extra>
+          </config>
           <!-- List every required Karaf feature here, because installing one later would restart running bundles. -->
           <startupFeatures>${module.features}framework,scr,shell,bundle,log,eventadmin</startupFeatures>
         </configuration>
@@ -92,6 +100,22 @@
                     <striplinebreaks />
                   </filterchain>
                 </loadfile>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>fill-in-versions</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="src/main/karaf/org.apache.karaf.features.xml" todir="${project.build.directory}" overwrite="true" encoding="UTF-8">
+                  <filterchain>
+                    <expandproperties />
+                  </filterchain>
+                </copy>
               </target>
             </configuration>
           </execution>

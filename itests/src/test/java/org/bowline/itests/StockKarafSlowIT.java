@@ -7,12 +7,13 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Installs the {@code bowline} feature into an unmodified Apache Karaf, following the documentation. */
+/** Installs the {@code bowline} feature into Apache Karaf's own distribution, following the documentation. */
 class StockKarafSlowIT {
     @Test
     void theFeatureMakesKarafAHostOfAGroup() throws Exception {
@@ -67,18 +68,19 @@ class StockKarafSlowIT {
         assertThat(Shell.run(agent, "", "each [1 2] { echo $it; break }")).isEqualTo(new Shell.Outcome(0, "1\n", ""));
     }
 
-    /**
-     * Unpacks Karaf and configures it with free ports, because other tests run in parallel. The packaged agent's
-     * repository becomes its only repository.
-     */
+    /** Unpacks Karaf and prepares it for Java 25. The packaged agent's repository becomes its only repository. */
     private static Path unpackKaraf() throws IOException {
         Path karaf = TestAgents.fresh("karaf");
         ExternalProgram.run(
                 "tar", "-xzf", "target/apache-karaf.tar.gz", "--strip-components=1", "-C", karaf.toString());
-        String host = "127.0.0.1";
-        append(karaf, "org.apache.karaf.shell.cfg", "sshPort = " + Ports.free(host));
-        append(karaf, "org.apache.karaf.management.cfg", "rmiRegistryPort = " + Ports.free(host));
-        append(karaf, "org.apache.karaf.management.cfg", "rmiServerPort = " + Ports.free(host));
+        for (String file : List.of("config.properties", "org.apache.karaf.features.xml")) {
+            Path copy = karaf.resolve("etc").resolve(file);
+            Files.copy(TestAgents.home().resolve("etc").resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
+        }
+        append(
+                karaf,
+                "org.apache.karaf.features.cfg",
+                "featuresBoot = framework, log, eventadmin, shell, bundle, feature");
         append(
                 karaf,
                 "org.ops4j.pax.url.mvn.cfg",

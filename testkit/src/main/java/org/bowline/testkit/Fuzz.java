@@ -151,7 +151,7 @@ public final class Fuzz {
 
     /** Returns the number of bytes allocated, including garbage. */
     private static long allocatedBytes(Reader reader, byte[] message) {
-        long thread = Thread.currentThread().getId();
+        long thread = Thread.currentThread().threadId();
         long memory = THREADS.getThreadAllocatedBytes(thread);
         long time = THREADS.getCurrentThreadCpuTime();
         String said = "";

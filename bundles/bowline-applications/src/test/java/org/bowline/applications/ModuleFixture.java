@@ -86,7 +86,10 @@ public abstract class ModuleFixture {
 
     protected final TestContent content = new TestContent();
     protected final MemorySettings settings = new MemorySettings();
+
+    @SuppressWarnings("this-escape") // MemoryVolumes only stores the reference
     final MemoryVolumes snapshots = new MemoryVolumes(this);
+
     protected final ApplicationData data = new ApplicationData();
     protected final List<Volume> volumes = new CopyOnWriteArrayList<>();
     protected final List<Volumes.SavedData> saved = new CopyOnWriteArrayList<>();

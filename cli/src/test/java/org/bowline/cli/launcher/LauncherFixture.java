@@ -40,7 +40,7 @@ abstract class LauncherFixture {
     private static final String JAVA = """
             #!/bin/sh
             case "$*" in
-            *-XshowSettings*) printf ' java.%s.version = 17\\n' vm specification >&2; exit 0 ;;
+            *-XshowSettings*) printf ' java.%s.version = 25\\n' vm specification >&2; exit 0 ;;
             esac
             trap 'echo TERM $(ls "$FAKE/base/data/releases" | grep -x restart) >>"$FAKE/signals"; exit 143' TERM
             until [ "$(cat "$FAKE/base/run/agent.pid" 2>/dev/null)" = $$ ]; do sleep 0.05 9>&-; done

@@ -183,11 +183,11 @@ class LauncherTest extends LauncherFixture {
 
     @Test
     void anUnsupportedJavaVersionIsReported() throws Exception {
-        Files.writeString(folder.resolve("jdk/bin/java"), "#!/bin/sh\necho ' java.specification.version = 25' >&2\n");
+        Files.writeString(folder.resolve("jdk/bin/java"), "#!/bin/sh\necho ' java.specification.version = 21' >&2\n");
 
         assertThat(exitCode(launch())).isEqualTo(1);
 
-        assertThat(lines("output")).anyMatch(line -> line.contains("java is Java 25"));
+        assertThat(lines("output")).anyMatch(line -> line.contains("java is Java 21"));
     }
 
     @Test

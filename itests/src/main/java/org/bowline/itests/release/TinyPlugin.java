@@ -31,7 +31,7 @@ public final class TinyPlugin {
         Files.createDirectories(file.getParent());
         Files.writeString(file, "package " + name + ";\n" + source);
         String classPath = folder + ":" + System.getProperty("java.class.path");
-        List<String> arguments = List.of("--release", "17", "-proc:none", "-cp", classPath, file.toString());
+        List<String> arguments = List.of("--release", "25", "-proc:none", "-cp", classPath, file.toString());
         if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)) != 0) {
             throw new IOException(file + " does not compile");
         }

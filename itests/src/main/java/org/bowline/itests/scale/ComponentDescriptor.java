@@ -2,6 +2,7 @@ package org.bowline.itests.scale;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,7 +72,7 @@ record ComponentDescriptor(
             }
             String root = url.toString().replaceFirst("META-INF/MANIFEST\\.MF$", "");
             for (String file : files(url)) {
-                all.add(read(loader, new URL(root + file)));
+                all.add(read(loader, URI.create(root + file).toURL()));
             }
         }
         return all;

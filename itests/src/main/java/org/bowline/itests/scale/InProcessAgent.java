@@ -160,7 +160,7 @@ public final class InProcessAgent implements AutoCloseable {
     Map<Long, Long> cpuTimes() {
         Map<Long, Long> times = new HashMap<>();
         for (Thread thread : threadList()) {
-            times.put(thread.getId(), Math.max(0, THREADS.getThreadCpuTime(thread.getId())));
+            times.put(thread.threadId(), Math.max(0, THREADS.getThreadCpuTime(thread.threadId())));
         }
         return times;
     }

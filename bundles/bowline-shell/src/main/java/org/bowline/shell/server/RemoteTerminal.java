@@ -22,7 +22,7 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
 
     RemoteTerminal(String type, OutputStream output, int columns, int rows) throws IOException {
         super("bowline", type, output, StandardCharsets.UTF_8);
-        setSize(new Size(columns, rows));
+        setSize(Size.of(columns, rows));
     }
 
     /** Whether the byte is Ctrl-C and should raise an interrupt in the current terminal mode. */
@@ -43,7 +43,7 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
 
     /** Sets the size and notifies the signal listeners. */
     void resize(int columns, int rows) {
-        setSize(new Size(columns, rows));
+        setSize(Size.of(columns, rows));
         raise(Signal.WINCH);
     }
 
@@ -54,11 +54,13 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // deprecated in JLine's interface, but required by Karaf's
     public int getWidth() {
         return getSize().getColumns();
     }
 
     @Override
+    @SuppressWarnings("deprecation") // deprecated in JLine's interface, but required by Karaf's
     public int getHeight() {
         return getSize().getRows();
     }

@@ -3,10 +3,10 @@ package org.bowline.shell.server;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.security.Principal;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import jdk.net.ExtendedSocketOptions;
@@ -51,13 +51,13 @@ record ShellUser(
     }
 
     /**
-     * Runs an action with Karaf's admin roles, which any new threads inherit. Bowline's commands ignore these roles and
-     * check {@link #role} instead.
+     * Runs an action with Karaf's admin roles. A Karaf session that the action creates keeps these roles, but new
+     * threads do not inherit them. Bowline's commands ignore these roles and check {@link #role} instead.
      */
-    static <T> T asAdmin(PrivilegedExceptionAction<T> action) throws IOException {
+    static <T> T asAdmin(Callable<T> action) throws IOException {
         try {
-            return Subject.doAs(new Subject(true, ADMIN, Set.of(), Set.of()), action);
-        } catch (PrivilegedActionException e) {
+            return Subject.callAs(new Subject(true, ADMIN, Set.of(), Set.of()), action);
+        } catch (CompletionException e) {
             throw new IOException("the shell session could not be opened", e.getCause());
         }
     }
