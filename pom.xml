@@ -61,30 +61,29 @@
       They are listed in karaf-assembly/src/main/karaf/org.apache.karaf.features.xml. -->
     <version.karaf.shell>4.5.0</version.karaf.shell>
     <version.jline>4.7.1</version.jline>
-    <version.jackson>2.22.4</version.jackson>
-    <version.jackson.annotations>2.22</version.jackson.annotations>
-    <version.snakeyaml>2.5</version.snakeyaml>
+    <version.jackson>2.23.1</version.jackson>
+    <version.jackson.annotations>2.23</version.jackson.annotations>
+    <version.snakeyaml>2.7</version.snakeyaml>
     <version.bouncycastle>1.87</version.bouncycastle>
-    <version.ratis>3.3.0</version.ratis>
+    <version.ratis>3.3.1</version.ratis>
     <version.ratis.thirdparty>1.1.0</version.ratis.thirdparty>
     <!-- The version shaded into ratis-thirdparty, for the SBOM: shaded.protobuf.version in its parent pom. -->
     <version.ratis.protobuf>3.25.9</version.ratis.protobuf>
-    <version.jetty>12.0.40</version.jetty>
+    <version.jetty>12.1.16</version.jetty>
     <version.felix.healthcheck>2.0.4</version.felix.healthcheck>
+    <!-- The latest version whose jar without an embedded Jetty (the classifier light) is on Maven Central. -->
     <version.felix.http.jetty12>1.1.8</version.felix.http.jetty12>
     <version.felix.http.servlet>3.0.0</version.felix.http.servlet>
     <version.commons.fileupload>1.6.0</version.commons.fileupload>
     <version.commons.io>2.22.0</version.commons.io>
-    <version.sshd>2.20.1</version.sshd>
-    <!-- For compiling and testing: the parent pom of the agent's SSHD is not on Maven Central. -->
-    <version.sshd.build>2.20.0</version.sshd.build>
+    <version.sshd>2.21.0</version.sshd>
     <!-- Version 8 needs Jackson 3. -->
-    <version.fabric8>7.9.0</version.fabric8>
+    <version.fabric8>7.9.1</version.fabric8>
     <version.jagged>1.0.0</version.jagged>
     <version.jna>5.19.1</version.jna>
     <version.rrd4j>3.10</version.rrd4j>
-    <version.protobuf>4.33.6</version.protobuf>
-    <version.zstd>1.5.7-28</version.zstd>
+    <version.protobuf>4.37.1</version.protobuf>
+    <version.zstd>1.6.0-3</version.zstd>
     <!-- What Bowline knows about each minor version of Kubernetes: when upstream's support ends, whether Bowline's tests
       run it, the component versions that bowline pack kubernetes downloads by default, and the flags that not all
       versions have. The dates are from https://kubernetes.io/releases/; that of the newest row follows from the
@@ -100,25 +99,23 @@
     <version.preact>10.28.0</version.preact>
     <version.uplot>1.6.30</version.uplot>
     <version.esbuild>0.28.2</version.esbuild>
-    <version.typescript>5.9.3</version.typescript>
-    <version.typescript.generator>4.1.1</version.typescript.generator>
-    <!-- The latest version for which both the classes and the Linux library were published. -->
-    <version.javet>5.0.6</version.javet>
+    <version.typescript>6.0.3</version.typescript>
+    <version.typescript.generator>4.2.1</version.typescript.generator>
+    <version.javet>6.0.5</version.javet>
     <version.commonmark>0.33.0</version.commonmark>
-    <version.slf4j>1.7.36</version.slf4j>
-    <version.jspecify>1.0.0</version.jspecify>
+    <version.slf4j>2.0.20</version.slf4j>
+    <version.jspecify>1.0.1</version.jspecify>
 
-    <version.junit>5.14.4</version.junit>
+    <version.junit>6.1.3</version.junit>
     <version.assertj>3.27.7</version.assertj>
-    <version.awaitility>4.3.0</version.awaitility>
+    <version.awaitility>4.4.1</version.awaitility>
     <version.paxexam>4.14.0</version.paxexam>
-    <version.playwright>1.62.0</version.playwright>
+    <version.playwright>1.66.1</version.playwright>
     <version.axe>4.11.3</version.axe>
     <version.json.schema>1.5.9</version.json.schema>
-    <version.htmlunit>5.5.0</version.htmlunit>
-    <version.jetty.test>12.1.14</version.jetty.test>
+    <version.htmlunit>5.10.0</version.htmlunit>
     <version.zxcvbn>1.9.0</version.zxcvbn>
-    <version.zxing>3.5.3</version.zxing>
+    <version.zxing>3.6.0</version.zxing>
     <version.jmh>1.37</version.jmh>
 
     <version.errorprone>2.54.0</version.errorprone>
@@ -323,7 +320,7 @@
       <dependency>
         <groupId>org.apache.sshd</groupId>
         <artifactId>sshd-osgi</artifactId>
-        <version>${version.sshd.build}</version>
+        <version>${version.sshd}</version>
       </dependency>
       <dependency>
         <groupId>com.google.protobuf</groupId>
@@ -392,11 +389,10 @@
         <artifactId>htmlunit</artifactId>
         <version>${version.htmlunit}</version>
       </dependency>
-      <!-- For tests only: the parent poms of the agent's Jetty are not on Maven Central. -->
       <dependency>
         <groupId>org.eclipse.jetty.ee10</groupId>
         <artifactId>jetty-ee10-servlet</artifactId>
-        <version>${version.jetty.test}</version>
+        <version>${version.jetty}</version>
       </dependency>
       <dependency>
         <groupId>org.ops4j.pax.exam</groupId>
@@ -497,6 +493,10 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.7.0</version>
+          <configuration>
+            <!-- By default, -DskipTests skips only the unit tests. -->
+            <skipITs>${skipTests}</skipITs>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>

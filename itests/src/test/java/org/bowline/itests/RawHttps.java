@@ -20,6 +20,10 @@ final class RawHttps {
             out.write(head.getBytes(StandardCharsets.US_ASCII));
             out.write(sent);
             out.flush();
+            // An immediate close could reset the connection before the agent has read the request.
+            socket.shutdownOutput();
+            socket.setSoTimeout(60_000); // milliseconds
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
         }
     }
 }
