@@ -40,7 +40,9 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Test JVMs are short-lived, so parallel GC and the C2 compiler cost more CPU than they save.
       Packaged agents still verify all bytecode. -->
-    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</tests.jvm.options>
+    <tests.jvm.options>-XX:+UseSerialGC -Xmn128m ${tests.memory} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${tests.like.agent}</tests.jvm.options>
+    <!-- The same as in bin/bowline-jvm, which gives the reasons. -->
+    <tests.like.agent>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.util.concurrent.ForkJoinPool.common.parallelism=16</tests.like.agent>
     <!-- Avoids full collections while classes are loaded, and most page faults. Only Linux knows the last option. -->
     <tests.memory>-XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.memory>
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>

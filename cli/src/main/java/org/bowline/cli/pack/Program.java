@@ -40,7 +40,7 @@ record Program(String name, String fix, Map<String, String> environment, Duratio
         Process process = builder.start();
         var exit = process.onExit().copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         var unused = exit.whenComplete((exited, expired) -> kill(process));
-        var errors = CompletableFuture.supplyAsync(() -> errors(process));
+        var errors = CompletableFuture.supplyAsync(() -> errors(process), Thread::startVirtualThread);
         try (InputStream out = process.getInputStream()) {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
