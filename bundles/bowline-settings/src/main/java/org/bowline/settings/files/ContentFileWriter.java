@@ -109,7 +109,7 @@ final class ContentFileWriter {
             }
         } catch (UserPrincipalNotFoundException e) {
             throw new IOException(
-                    "this host has no user or group " + e.getName() + ". Create it, or choose another owner", e);
+                    "this host has no user or group " + owner + ". Create it, or choose another owner", e);
         } catch (FileSystemException e) {
             throw new IOException(
                     "the agent needs root to change the owner to " + owner + ". " + HostManagement.FIX, e);
