@@ -20,14 +20,10 @@ public final class FailingThreadFactory implements ThreadFactory {
 
     @Override
     public Thread newThread(Runnable work) {
-        return new Thread(work) {
-            @Override
-            public void start() {
-                if (starts.incrementAndGet() == number) {
-                    throw new OutOfMemoryError("unable to create native thread");
-                }
-                super.start();
-            }
-        };
+        if (starts.incrementAndGet() == number) {
+            // Java's thread pools do not call Thread.start, so the error cannot be thrown from there.
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+        return new Thread(work);
     }
 }

@@ -59,6 +59,8 @@ final class Browser implements AutoCloseable {
     Browser(String url) {
         this.url = url;
         client.getOptions().setFetchPolyfillEnabled(true);
+        // The policy would block the injected polyfills. The tests with Chromium enforce it.
+        client.getOptions().setContentSecurityPolicyEnabled(false);
         client.getOptions().setThrowExceptionOnFailingStatusCode(false);
         client.setCache(new ParsedAssets());
         client.setWebConnection(new PolyfillConnection(client));

@@ -55,17 +55,14 @@ class TlsTransportTest extends TransportContract {
         }
     }
 
-    /** Returns a factory whose first thread fails to start, as on a machine at its thread limit. */
+    /** Returns a factory that fails to create its first thread, as on a machine at its thread limit. */
     private static ThreadFactory failingOnce() {
         AtomicBoolean failed = new AtomicBoolean();
-        return work -> new Thread(work) {
-            @Override
-            public void start() {
-                if (failed.compareAndSet(false, true)) {
-                    throw new OutOfMemoryError("unable to create native thread");
-                }
-                super.start();
+        return work -> {
+            if (failed.compareAndSet(false, true)) {
+                throw new OutOfMemoryError("unable to create native thread");
             }
+            return new Thread(work);
         };
     }
 }
