@@ -77,7 +77,7 @@ public final class HttpsListener {
         jetty.put("org.apache.felix.https.jetty.protocols.included", new String[] {"TLSv1.3"});
         jetty.put("org.apache.felix.http.jetty.sendServerHeader", "false");
         jetty.put("org.apache.felix.http.jetty.threadpool.max", MAX_THREADS);
-        jetty.put("org.apache.felix.http.jetty.acceptors", 1);
+        jetty.put("org.apache.felix.http.jetty.acceptors", 0); // see JettyTuning.stop
         jetty.put("org.apache.felix.http.jetty.selectors", 1);
         jetty.put("org.apache.felix.http.jetty.headerBufferSize", MAX_HEADERS);
         jetty.put("org.apache.felix.http.jetty.requestBufferSize", BUFFER);

@@ -129,8 +129,7 @@ public final class JettyTuning implements ConnectorFactory {
 
     /**
      * Replaces Felix's connector with one that lets plain HTTP requests reach {@link HttpsRedirect}. Protocols cannot
-     * be added to a running connector. Restarting the connector is not safe either, because its old acceptor thread
-     * could be interrupted late and close the new socket.
+     * be added to a running connector.
      */
     private void redirectPlainHttp(ServerConnector old, SslConnectionFactory secure) {
         Server server = old.getServer();
@@ -152,6 +151,9 @@ public final class JettyTuning implements ConnectorFactory {
     /**
      * Stops a connector without leaving connections behind. If Jetty accepts a connection while the connector is
      * stopping, it neither serves nor closes it, and the client waits forever.
+     *
+     * @param connector must not have an acceptor thread. Jetty would interrupt it, and Java leaks a socket that is
+     *     accepted at that moment.
      */
     static void stop(ServerConnector connector) {
         connector.getSelectorManager().addEventListener(new SelectorManager.AcceptListener() {
@@ -160,7 +162,7 @@ public final class JettyTuning implements ConnectorFactory {
                 IO.close(channel);
             }
         });
-        // Completes when the acceptor thread has exited and the open connections have closed.
+        // Completes when the open connections have closed.
         connector
                 .shutdown()
                 .copy()
@@ -169,7 +171,7 @@ public final class JettyTuning implements ConnectorFactory {
         LifeCycle.stop(connector);
     }
 
-    /** The kernel releases the old socket only after the thread that was blocked in {@code accept} has woken up. */
+    /** Java releases the old socket only after its selector has dropped it. */
     private static void bind(ServerConnector connector) {
         long deadline = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
         while (true) {

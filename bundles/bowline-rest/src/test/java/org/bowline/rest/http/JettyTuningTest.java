@@ -21,7 +21,7 @@ class JettyTuningTest {
         server.start();
         try {
             for (int round = 0; round < 100; round++) {
-                ServerConnector connector = new ServerConnector(server, 1, 1);
+                ServerConnector connector = new ServerConnector(server, 0, 1);
                 connector.setShutdownIdleTimeout(1);
                 server.addConnector(connector);
                 connector.start();
