@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Calls functions of the C library that Java 17 lacks. A module that uses this class needs JNA.
+ * Calls functions of the C library that Java has no API for. A module that uses this class needs JNA.
  *
  * <p>JNA keeps a class that is mapped with {@code Native.register} forever, and with it every version of its module, so
  * functions are looked up by name. Thread-safe.
