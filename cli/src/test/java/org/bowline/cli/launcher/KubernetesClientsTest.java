@@ -49,6 +49,15 @@ class KubernetesClientsTest {
     }
 
     @Test
+    void anOldJavaIsRefusedButIsNotNeededForKubectl() throws Exception {
+        Files.writeString(base.resolve("tools/release"), "JAVA_VERSION=\"21.0.9\"\n");
+
+        assertThat(bowline(base.toString(), "status")).isEqualTo(1);
+        assertThat(output).contains("is Java 21", "JAVA_HOME");
+        assertThat(bowline(base.toString(), "kubectl")).isEqualTo(42);
+    }
+
+    @Test
     void passesOnTheArgumentsAndTheExitCode() throws Exception {
         String config = base + "/data/kubernetes/admin.conf";
 
