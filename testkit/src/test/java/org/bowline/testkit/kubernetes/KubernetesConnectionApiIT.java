@@ -231,7 +231,7 @@ class KubernetesConnectionApiIT {
 
         assertThat(started).hasSize(2);
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            System.gc(); // Java 17 stops an HTTP client only when it is collected
+            System.gc(); // the connection leaves its HTTP client to the garbage collector
             assertThat(started).noneMatch(Thread::isAlive);
         });
     }

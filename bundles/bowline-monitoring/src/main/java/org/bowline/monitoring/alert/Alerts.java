@@ -96,7 +96,6 @@ public final class Alerts implements Routes {
     private final ConnectionDeadlines deadlines = new ConnectionDeadlines("bowline-alerts-deadline");
     private final ReconcileLoop loop = new ReconcileLoop("bowline-alerts", this::round);
     private @Nullable Subscription watch;
-    private @Nullable WebhookReceiver webhook; // guarded by this
 
     @Activate // the constructor only wires up dependencies
     public Alerts(
@@ -152,20 +151,14 @@ public final class Alerts implements Routes {
         List<AlertReceiver> receivers = new ArrayList<>();
         String url = value(PID, "webhook");
         if (!url.isEmpty()) {
-            receivers.add(webhook(url, value(PID, "token"), value("bowline.certificates", "pem")));
+            String authorities = value("bowline.certificates", "pem");
+            receivers.add(new WebhookReceiver(url, value(PID, "token"), authorities, WEBHOOK_LIMIT));
         }
         String program = value(PID, "command");
         if (!program.isEmpty()) {
             receivers.add(new CommandReceiver(program, runsCommands, COMMAND_LIMIT, deadlines));
         }
         return receivers;
-    }
-
-    private synchronized WebhookReceiver webhook(String url, String token, String authorities) {
-        if (webhook == null || !webhook.hasSettings(url, token, authorities)) {
-            webhook = new WebhookReceiver(url, token, authorities, WEBHOOK_LIMIT);
-        }
-        return webhook;
     }
 
     private String value(String pid, String field) throws RefusedException {

@@ -24,7 +24,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.bowline.base.json.Json;
-import org.jspecify.annotations.Nullable;
 
 /** Posts messages to a URL. Does not use a proxy or follow redirects. Thread-safe. */
 final class WebhookReceiver implements AlertReceiver {
@@ -34,11 +33,9 @@ final class WebhookReceiver implements AlertReceiver {
     private final String token;
     private final String authorities;
     private final Duration limit;
-    private @Nullable HttpClient client; // guarded by this
 
     /**
-     * Creates a receiver. Reuse the instance for as long as its settings are unchanged, because in Java 17 an HTTP
-     * client's thread exits only when the client is garbage collected.
+     * Creates a receiver.
      *
      * @param authorities the PEM-encoded certificates that the group trusts in addition to Java's defaults; may be
      *     empty
@@ -51,10 +48,6 @@ final class WebhookReceiver implements AlertReceiver {
         this.limit = limit;
     }
 
-    boolean hasSettings(String url, String token, String authorities) {
-        return this.url.equals(url) && this.token.equals(token) && this.authorities.equals(authorities);
-    }
-
     @Override
     public String name() {
         return "webhook";
@@ -64,9 +57,10 @@ final class WebhookReceiver implements AlertReceiver {
     public void deliver(AlertMessage message) throws IOException {
         HttpRequest request = request(message);
         String host = request.uri().getHost();
+        HttpClient client = newClient();
         HttpResponse<InputStream> response;
         try {
-            response = client().send(request, BodyHandlers.ofInputStream());
+            response = client.send(request, BodyHandlers.ofInputStream());
             response.body().close(); // discard the body, to save memory and time
         } catch (IOException | IllegalArgumentException e) { // the latter is thrown for some malformed headers
             throw new IOException(
@@ -74,6 +68,8 @@ final class WebhookReceiver implements AlertReceiver {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + host);
+        } finally {
+            client.shutdownNow(); // close would wait for a server that does not respond
         }
         if (response.statusCode() / 100 != 2) {
             throw new IOException(host + " responded with status " + response.statusCode());
@@ -98,15 +94,12 @@ final class WebhookReceiver implements AlertReceiver {
         }
     }
 
-    private synchronized HttpClient client() throws IOException {
-        if (client == null) {
-            client = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .sslContext(trusting())
-                    .build();
-        }
-        return client;
+    private HttpClient newClient() throws IOException {
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .sslContext(trusting())
+                .build();
     }
 
     private SSLContext trusting() throws IOException {

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The Linux system calls that Java has no API for, for amd64 and arm64 with glibc 2.30 or later. Java cannot open a file
- * without the risk that a workload has just replaced it with a device, and supports neither arbitrary file names,
+ * The Linux system calls that Java has no API for, for amd64 and arm64 with glibc 2.30 or later. Java cannot open a
+ * file without the risk that a workload has just replaced it with a device, and supports neither arbitrary file names,
  * holes, reflinks nor ACLs. The constants are from the kernel's {@code include/uapi} headers.
  */
 final class Libc {

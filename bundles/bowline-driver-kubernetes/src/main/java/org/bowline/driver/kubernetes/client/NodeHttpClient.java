@@ -55,7 +55,7 @@ public final class NodeHttpClient implements Closeable {
     private record Failure(@Nullable String message) {}
 
     private final URI base;
-    private volatile @Nullable HttpClient http;
+    private final HttpClient http;
 
     /**
      * @param base the URL that paths are relative to
@@ -157,12 +157,8 @@ public final class NodeHttpClient implements Closeable {
     }
 
     private Response send(HttpRequest.Builder request) throws IOException {
-        HttpClient client = http;
-        if (client == null) {
-            throw new IOException("the client for " + base + " is closed");
-        }
         try {
-            HttpResponse<InputStream> response = client.send(request.build(), BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 String text = new String(body.readNBytes(MAX_RESPONSE), StandardCharsets.UTF_8);
                 return new Response(response.uri(), response.statusCode(), text);
@@ -184,12 +180,9 @@ public final class NodeHttpClient implements Closeable {
                 .orElse(response.uri() + " responded with status " + response.statusCode()));
     }
 
-    /**
-     * Java 17 cannot close an HTTP client. Its selector thread exits once the client is unreachable, so this drops the
-     * only reference, which the thread could otherwise keep alive through this module's class loader.
-     */
+    /** Lets running requests finish, without waiting for them. Later requests throw an {@link IOException}. */
     @Override
     public void close() {
-        http = null;
+        http.shutdown();
     }
 }

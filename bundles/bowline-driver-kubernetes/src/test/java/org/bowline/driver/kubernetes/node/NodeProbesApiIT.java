@@ -99,8 +99,7 @@ class NodeProbesApiIT {
         assertThat(admission.memberId()).isEqualTo(added.id());
         assertThat(etcd.add("b", url)).isEqualTo(admission);
         assertThat(added.learner()).isTrue();
-        // With assertions enabled, Java 17 rejects the HTTP trailers of etcd's errors, so the message is not checked.
-        assertThatIOException().isThrownBy(() -> etcd.promote(url));
+        assertThatIOException().isThrownBy(() -> etcd.promote(url)).withMessageContaining("learner");
         assertThat(etcd.member(url)).contains(added);
 
         etcd.remove(url);

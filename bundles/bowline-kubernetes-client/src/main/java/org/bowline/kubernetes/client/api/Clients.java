@@ -173,8 +173,8 @@ public final class Clients {
         }
 
         /**
-         * The pool is never shut down; its threads exit when they are idle. In Java 17, an HTTP client's selector
-         * thread exits only after all its WebSockets have finished closing, which needs the pool.
+         * The pool is never shut down; its threads exit when they are idle. An HTTP client's selector thread exits only
+         * after all its WebSockets have finished closing, which needs the pool.
          */
         @Override
         protected java.net.http.HttpClient.Builder createNewHttpClientBuilder() {

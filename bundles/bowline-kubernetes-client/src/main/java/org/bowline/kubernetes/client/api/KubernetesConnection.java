@@ -94,9 +94,8 @@ public final class KubernetesConnection implements Closeable {
     }
 
     /**
-     * Stops the informers, without waiting for the server. The client is left to the garbage collector, which is also
-     * all that fabric8 can do in Java 17. Closing it would make a concurrent request of another module throw a
-     * NullPointerException.
+     * Stops the informers, without waiting for the server. The client is left to the garbage collector. Closing it
+     * would make a concurrent request of another module throw a NullPointerException.
      */
     @Override
     public void close() {
