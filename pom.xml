@@ -662,15 +662,17 @@ Import-Package: org.jspecify.annotations;resolution:=optional,*
            Error Prone and NullAway check the main code, and every finding is an error. They need the exports in
         .mvn/jvm.config. These checks are off:
           ArrayRecordComponent        Frames and stored values are records around a byte[], to avoid copies.
+          InlineFormatString          Long templates are easier to read as constants.
           JdkObsolete                 OSGi's interfaces take a Dictionary.
           MissingSummary              A comment may consist of @param tags if the name says the rest.
+          MixedMutabilityReturnType   Callers never modify a returned collection.
           NamedLikeContextualKeyword  "yield" is the name of an action in the API, the shell and the UI.
           StringSplitter              Recommends Guava, which the agent does not contain.
-          SystemConsoleNull           Recommends a method of Java 22.
+          SystemConsoleNull           Assumes Java 22 to 24. In Java 25, there is no console without a terminal.
           ThreadPriorityCheck         Priorities are only hints for background work. -->
       <id>analysis</id>
       <properties>
-        <analysis.disabled>-Xep:ArrayRecordComponent:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:NamedLikeContextualKeyword:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF</analysis.disabled>
+        <analysis.disabled>-Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NamedLikeContextualKeyword:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF -Xep:ThreadPriorityCheck:OFF</analysis.disabled>
         <!-- Karaf sets fields with these annotations before it runs a command. -->
         <analysis.injected>org.apache.karaf.shell.api.action.Argument,org.apache.karaf.shell.api.action.lifecycle.Reference</analysis.injected>
       </properties>

@@ -63,18 +63,19 @@ final class AgentOutput {
 
     private boolean handle(char type, byte[] bytes) {
         try {
-            if (type == ShellFrame.OUT) {
-                out.write(bytes);
-            } else if (type == ShellFrame.ERROR) {
-                error.write(bytes);
-            } else if (type == ShellFrame.READ) {
-                input.request(1);
-            } else if (type == ShellFrame.QUIET) {
-                input.hide();
-            } else if (type == ShellFrame.RESUME) {
-                resumption.offer(List.of(new String(bytes, StandardCharsets.UTF_8).split("\0")));
-            } else if (type == ShellFrame.FILE) {
-                return input.replaceBy(new String(bytes, StandardCharsets.UTF_8));
+            switch (type) {
+                case ShellFrame.OUT -> out.write(bytes);
+                case ShellFrame.ERROR -> error.write(bytes);
+                case ShellFrame.READ -> input.request(1);
+                case ShellFrame.QUIET -> input.hide();
+                case ShellFrame.RESUME ->
+                    resumption.offer(List.of(new String(bytes, StandardCharsets.UTF_8).split("\0")));
+                case ShellFrame.FILE -> {
+                    return input.replaceBy(new String(bytes, StandardCharsets.UTF_8));
+                }
+                default -> {
+                    // A newer agent may send other types.
+                }
             }
             return true;
         } catch (IOException e) {

@@ -165,17 +165,17 @@ public final class FakeClusters implements Clusters {
 
     private static Map<HostId, String> named(ClusterChange change) {
         Map<HostId, String> named = new TreeMap<>();
-        if (change instanceof ClusterChange.Create create) {
-            create.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
-        } else if (change instanceof ClusterChange.Add add) {
-            add.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
-        } else if (change instanceof ClusterChange.Remove remove) {
-            named.put(remove.node(), "Returns to Ready");
-        } else if (change instanceof ClusterChange.Replace replace) {
-            named.put(replace.node(), "Returns to Ready");
-            named.put(replace.by(), "Takes over the role");
-        } else {
-            named.put(ALPHA, "Becomes the only leader");
+        switch (change) {
+            case ClusterChange.Create create ->
+                create.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
+            case ClusterChange.Add add ->
+                add.nodes().forEach((host, role) -> named.put(host, "Becomes " + role.label()));
+            case ClusterChange.Remove remove -> named.put(remove.node(), "Returns to Ready");
+            case ClusterChange.Replace replace -> {
+                named.put(replace.node(), "Returns to Ready");
+                named.put(replace.by(), "Takes over the role");
+            }
+            default -> named.put(ALPHA, "Becomes the only leader");
         }
         return named;
     }

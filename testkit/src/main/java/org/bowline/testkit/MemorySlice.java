@@ -40,6 +40,7 @@ final class MemorySlice<T> implements Slice<T> {
         return decode(state.get().slice(name));
     }
 
+    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same instance
     private synchronized Map<String, Entry<T>> decode(Map<String, MemoryReplicatedState.Stored> now) {
         if (now != stored) {
             Map<String, Entry<T>> all = new LinkedHashMap<>();

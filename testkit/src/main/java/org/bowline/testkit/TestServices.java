@@ -12,6 +12,7 @@ public final class TestServices {
     private TestServices() {}
 
     /** Returns a context that provides the given services. The list may change later. */
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     public static BundleContext context(List<Object> services) {
         return proxy(BundleContext.class, (self, method, arguments) -> switch (method.getName()) {
             case "getServiceReferences" ->

@@ -110,7 +110,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 .map(ContentReference::item)
                 .map(this::withCatalogNames)
                 .filter(item -> !aside.contains(item.digest()))
-                .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
+                .sorted(Comparator.comparing(CatalogItem::name).thenComparingInt(CatalogItem::revision))
                 .toList();
     }
 

@@ -73,8 +73,9 @@ final class MemberConnections {
      * Sets the trust list to the given members plus this host. A removed host that is still connected is notified of
      * its removal before it is dropped from the list.
      */
+    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same instance
     void trust(Collection<Member> members, long revision) throws IOException {
-        if (members != trusted) { // the state returns the same list instance until the members change
+        if (members != trusted) {
             trusted = null; // cleared until the write succeeds, so that the previous list can be applied again
             replaceTrust(members, revision);
             trusted = members;

@@ -121,7 +121,7 @@ final class SetAsideStorage {
             throw new UncheckedIOException(directory + " cannot be read", e);
         }
         all.sort(Comparator.comparing(SetAsideChanges::time)
-                .thenComparing(SetAsideChanges::generation)
+                .thenComparingLong(SetAsideChanges::generation)
                 .reversed());
         List<SetAsideChanges> read = List.copyOf(all);
         cached = allReadable ? read : null; // retry unreadable files on the next call

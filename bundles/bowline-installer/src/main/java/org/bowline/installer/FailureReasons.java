@@ -20,6 +20,7 @@ final class FailureReasons {
      * Summarises the root cause. For a resolver error, the innermost message is used, because it names the missing
      * requirement.
      */
+    @SuppressWarnings("ReferenceEquality") // exceptions are compared by identity
     static String of(Throwable thrown) {
         Throwable root = thrown;
         while (root.getCause() != null && root.getCause() != root) {

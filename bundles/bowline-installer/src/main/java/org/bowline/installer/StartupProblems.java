@@ -86,7 +86,7 @@ final class StartupProblems {
             // and fails if a script stops the agent during its start.
             context.registerService(
                     ManagedService.class,
-                    unused -> writeStartedFile(),
+                    _ -> writeStartedFile(),
                     new Hashtable<>(Map.of(Constants.SERVICE_PID, "bowline.installer.started")));
         }
     }

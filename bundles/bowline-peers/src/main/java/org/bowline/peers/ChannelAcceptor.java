@@ -108,6 +108,7 @@ public final class ChannelAcceptor {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // services are compared by identity
     void removeTransport(Transport transport) {
         TransportListener listener;
         synchronized (listeners) {
@@ -132,6 +133,7 @@ public final class ChannelAcceptor {
         handlers.add(0, handler); // if a handler is registered twice, the newer one wins
     }
 
+    @SuppressWarnings("ReferenceEquality") // services are compared by identity
     void removeHandler(ProtocolHandler handler) {
         handlers.remove(handler);
         served.forEach((channel, by) -> {

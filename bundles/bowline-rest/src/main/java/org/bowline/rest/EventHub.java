@@ -252,6 +252,7 @@ public final class EventHub {
     }
 
     /** Updates the watched sources to match the currently registered ones. */
+    @SuppressWarnings("ReferenceEquality") // services are compared by identity
     private void syncSources(List<WatchedSource> watched) {
         for (WatchedSource one : List.copyOf(watched)) {
             if (!sources.contains(one.source())) {

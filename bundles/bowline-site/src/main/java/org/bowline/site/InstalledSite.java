@@ -114,7 +114,7 @@ public final class InstalledSite {
         running.sort(
                 Comparator.comparing((ReleaseView release) -> !release.name().equals("bowline"))
                         .thenComparing(ReleaseView::name)
-                        .thenComparing(ReleaseView::sequence));
+                        .thenComparingLong(ReleaseView::sequence));
         return running;
     }
 

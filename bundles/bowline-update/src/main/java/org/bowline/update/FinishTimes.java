@@ -17,6 +17,6 @@ final class FinishTimes {
             attempt = current;
             times.clear();
         }
-        return times.computeIfAbsent(host, unused -> Instant.now());
+        return times.computeIfAbsent(host, _ -> Instant.now());
     }
 }

@@ -39,7 +39,7 @@ record Program(String name, String fix, Map<String, String> environment, Duratio
         builder.environment().putAll(environment);
         Process process = builder.start();
         var exit = process.onExit().copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        var unused = exit.whenComplete((exited, expired) -> kill(process));
+        var _ = exit.whenComplete((exited, expired) -> kill(process));
         var errors = CompletableFuture.supplyAsync(() -> errors(process), Thread::startVirtualThread);
         try (InputStream out = process.getInputStream()) {
             try (OutputStream in = process.getOutputStream()) {

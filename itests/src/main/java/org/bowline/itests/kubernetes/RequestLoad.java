@@ -54,8 +54,7 @@ public final class RequestLoad implements AutoCloseable {
     public RequestLoad(String address, int port, Duration timeout) {
         this.timeout = timeout;
         // A fixed rate would send a burst after each pause of this JVM, and overflow the servers' listen queues.
-        var unused =
-                timer.scheduleWithFixedDelay(() -> tick(address, port), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(() -> tick(address, port), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void tick(String address, int port) {

@@ -123,6 +123,7 @@ final class ComponentWiring {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // services are compared by identity
     synchronized void withdraw(Object origin) throws IOException {
         for (Offer gone :
                 offers.stream().filter(offer -> offer.origin == origin).toList()) {
@@ -250,7 +251,7 @@ final class ComponentWiring {
     private static Method declared(Object component, String name) throws IOException {
         return Arrays.stream(component.getClass().getDeclaredMethods())
                 .filter(method -> method.getName().equals(name))
-                .min(Comparator.comparing(Method::getParameterCount)) // ignore unrelated overloads
+                .min(Comparator.comparingInt(Method::getParameterCount)) // ignore unrelated overloads
                 .map(ComponentWiring::open)
                 .orElseThrow(() -> new IOException("no method " + name + " in " + component));
     }

@@ -10,6 +10,7 @@ import java.util.Objects;
 final class ConfigProxy {
     private ConfigProxy() {}
 
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     static Object as(Class<?> type, Map<String, Object> settings) {
         InvocationHandler response = (proxy, method, arguments) -> switch (method.getName()) {
             case "annotationType" -> type;

@@ -64,6 +64,7 @@ final class FrameworkProxies {
     }
 
     /** Returns a reference that has only an identity, which is all that the whiteboards use. */
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     static ServiceReference<?> newReference() {
         return proxy(ServiceReference.class, (self, method, arguments) -> switch (method.getName()) {
             case "hashCode" -> System.identityHashCode(self);

@@ -82,7 +82,7 @@ public final class Releases {
     public static Map<ReleaseName, List<Stored>> byRelease(Collection<? extends HasMetadata> secrets) {
         Map<ReleaseName, List<Stored>> releases = secrets.stream()
                 .flatMap(secret -> parse(secret.getMetadata()).stream())
-                .sorted(Comparator.comparing(Stored::number).reversed())
+                .sorted(Comparator.comparingInt(Stored::number).reversed())
                 .collect(Collectors.groupingBy(Stored::release, HashMap::new, Collectors.toList()));
         releases.values().removeIf(revisions -> revisions.get(0).status().equals("uninstalled"));
         return releases;

@@ -158,7 +158,7 @@ public final class Origins implements VolumeUser {
         Volumes volumes = data.requireVolumes();
         ReleaseName release = state.application().release();
         boolean installed = state.current().isPresent();
-        Comparator<Origin> byAge = Comparator.comparing(Origin::created).thenComparing(Origin::revision);
+        Comparator<Origin> byAge = Comparator.comparing(Origin::created).thenComparingInt(Origin::revision);
         Optional<Origin> ofVolume = firstWithValues(volumes.current().stream()
                 .flatMap(volume -> volume.origin().map(origin -> new ClaimData(volume.claim(), origin)).stream())
                 .filter(one ->

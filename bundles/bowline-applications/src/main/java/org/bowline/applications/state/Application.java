@@ -130,7 +130,7 @@ public record Application(
                 .filter(one -> !one.revisions().isEmpty())
                 .map(Finished::request)
                 .filter(request -> request.base() >= revision)
-                .min(Comparator.comparing(Request::base))
+                .min(Comparator.comparingInt(Request::base))
                 .filter(request ->
                         request.action().isHelmUpgrade() && !request.snapshot().isEmpty())
                 .map(Request::snapshot);

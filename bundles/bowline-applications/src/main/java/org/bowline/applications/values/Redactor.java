@@ -28,7 +28,7 @@ public final class Redactor {
                                 Base64.getEncoder().encodeToString(secret.getBytes(StandardCharsets.UTF_8)))))
                 .filter(form -> form.length() >= MIN_LENGTH)
                 .distinct()
-                .sorted(Comparator.comparing(String::length).reversed())
+                .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
     }
 

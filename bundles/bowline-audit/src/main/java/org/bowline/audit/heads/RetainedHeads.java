@@ -20,7 +20,7 @@ final class RetainedHeads {
     private static final int MAX_MISSED = 8; // the earliest ones are retained
 
     private static final Comparator<AuditHead> ORDER =
-            Comparator.comparing(AuditHead::number).thenComparing(AuditHead::heard);
+            Comparator.comparingLong(AuditHead::number).thenComparing(AuditHead::heard);
 
     private RetainedHeads() {}
 

@@ -13,7 +13,7 @@ public final class PagePosition {
     /** Orders lines from newest to oldest. */
     public static final Comparator<AuditLine> NEWEST_FIRST = Comparator.comparing(PagePosition::of)
             .thenComparing(AuditLine::host)
-            .thenComparing(AuditLine::number)
+            .thenComparingLong(AuditLine::number)
             .reversed();
 
     private static final int NANOS_PER_MS = 1_000_000;

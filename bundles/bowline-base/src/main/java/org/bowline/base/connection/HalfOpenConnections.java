@@ -36,7 +36,7 @@ public final class HalfOpenConnections<C> {
 
     /** Orders sources by eviction priority, highest first. */
     private static final Comparator<Source> EVICTION_ORDER =
-            Comparator.comparing(Source::known).thenComparing(source -> -source.open());
+            Comparator.comparing(Source::known).thenComparingInt(source -> -source.open());
 
     private final int maxConnections;
     private final Predicate<InetAddress> known;

@@ -17,6 +17,7 @@ public final class PresenceParser<T> {
     private final Function<String, Optional<T>> parse;
 
     /** Keyed by array identity. An entry is cached for as long as the presence table references the array. */
+    @SuppressWarnings("UndefinedEquals") // the keys are compared by identity on purpose
     private final Map<byte[], Optional<T>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
 
     /**

@@ -51,7 +51,7 @@ public final class ThreadPools {
 
     /** Runs a task once after a delay. An exception goes to the thread's handler, instead of an unread future. */
     public static void schedule(ScheduledExecutorService timer, Runnable task, Duration delay) {
-        var unused = timer.schedule(() -> runAndReport(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = timer.schedule(() -> runAndReport(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class ThreadPools {
      * @param pause the time from the end of one run to the start of the next
      */
     public static void repeat(ScheduledExecutorService timer, Runnable task, Duration delay, Duration pause) {
-        var unused = timer.scheduleWithFixedDelay(
+        var _ = timer.scheduleWithFixedDelay(
                 () -> runAndReport(task), delay.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
     }
 

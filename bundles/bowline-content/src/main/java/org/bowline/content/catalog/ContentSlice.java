@@ -103,6 +103,7 @@ public final class ContentSlice {
         return index().items();
     }
 
+    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same instance
     private Index index() {
         Map<String, Entry<CatalogItem>> now = slice.all();
         Index known = index;
@@ -111,7 +112,7 @@ public final class ContentSlice {
             now.values().forEach(entry -> entries.put(entry.value().digest(), entry));
             List<CatalogItem> items = entries.values().stream()
                     .map(Entry::value)
-                    .sorted(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision))
+                    .sorted(Comparator.comparing(CatalogItem::name).thenComparingInt(CatalogItem::revision))
                     .toList();
             known = new Index(now, Collections.unmodifiableMap(entries), items);
             index = known;
@@ -368,6 +369,7 @@ public final class ContentSlice {
      * Renumbers items that share a name and a revision, in commit order. This happens when two leaders add the same
      * name at the same time.
      */
+    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same instance
     public synchronized void settleRevisions() throws IOException {
         Map<Digest, Entry<CatalogItem>> entries = all();
         if (entries == checked) {

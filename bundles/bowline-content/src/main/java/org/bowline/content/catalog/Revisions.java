@@ -46,7 +46,7 @@ final class Revisions {
     List<CatalogItem> assign(List<CatalogItem> drafts, boolean promote) {
         List<CatalogItem> oldestFirst = new ArrayList<>();
         drafts.forEach(draft -> oldestFirst.addAll(draft.splitByName()));
-        oldestFirst.sort(Comparator.comparing(CatalogItem::revision));
+        oldestFirst.sort(Comparator.comparingInt(CatalogItem::revision));
         for (CatalogItem item : oldestFirst) {
             Integer listed = assigned.get(Key.of(item));
             if (listed == null || (promote && !listed.equals(newest.get(item.name())))) {

@@ -144,7 +144,7 @@ final class ContentSources {
                 .map(host -> new Choice(host, likely.contains(host), uses(host).get()))
                 .toList());
         Collections.shuffle(choices);
-        choices.sort(Comparator.comparing(Choice::likely).reversed().thenComparing(Choice::uses));
+        choices.sort(Comparator.comparing(Choice::likely).reversed().thenComparingInt(Choice::uses));
         return choices.stream().map(Choice::host).toList();
     }
 

@@ -159,7 +159,7 @@ final class HeldContentReconciler {
 
     private void list(List<CatalogItem> unlisted) throws IOException {
         if (!unlisted.isEmpty()) {
-            unlisted.sort(Comparator.comparing(CatalogItem::name).thenComparing(CatalogItem::revision));
+            unlisted.sort(Comparator.comparing(CatalogItem::name).thenComparingInt(CatalogItem::revision));
             contentSlice.addAll(unlisted, Actor.SYSTEM);
             LOG.info("Added {} content items from this host's store to the catalog", unlisted.size());
         }

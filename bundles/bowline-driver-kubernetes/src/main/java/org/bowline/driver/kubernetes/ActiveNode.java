@@ -264,7 +264,7 @@ final class ActiveNode implements PathChecks.Source {
         Optional<ClusterState> state = node.connection().state();
         List<Peer> servers = reports.running(now, "kube-apiserver");
         return now.nodes().stream()
-                .sorted(Comparator.comparing(Peer::number))
+                .sorted(Comparator.comparingInt(Peer::number))
                 .map(peer -> new KubernetesAccess.Node(
                         peer.name(),
                         peer.host(),

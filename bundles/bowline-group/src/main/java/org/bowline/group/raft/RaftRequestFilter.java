@@ -85,7 +85,7 @@ final class RaftRequestFilter {
     }
 
     private byte[] serve(HostId peer, RaftFrame request) throws IOException {
-        switch (request.kind()) {
+        return switch (request.kind()) {
             case RaftFrame.APPEND -> {
                 var append = AppendEntriesRequestProto.parseFrom(request.payload());
                 check(peer, append.getServerRequest());
@@ -96,33 +96,31 @@ final class RaftRequestFilter {
                 if (append.getEntriesCount() > 0) {
                     RatisWorkarounds.requireWritten(division, append.getLeaderTerm());
                 }
-                return reply;
+                yield reply;
             }
             case RaftFrame.VOTE -> {
                 var vote = RequestVoteRequestProto.parseFrom(request.payload());
                 check(peer, vote.getServerRequest());
                 RatisWorkarounds.enableVoting(voter.running().getDivision(voter.groupId()));
-                return voter.running().requestVote(vote).toByteArray();
+                yield voter.running().requestVote(vote).toByteArray();
             }
             case RaftFrame.SNAPSHOT -> {
                 var snapshot = InstallSnapshotRequestProto.parseFrom(request.payload());
                 check(peer, snapshot.getServerRequest());
-                return receive(snapshot);
+                yield receive(snapshot);
             }
             case RaftFrame.ELECT -> {
                 var elect = StartLeaderElectionRequestProto.parseFrom(request.payload());
                 check(peer, elect.getServerRequest());
-                return voter.running().startLeaderElection(elect).toByteArray();
+                yield voter.running().startLeaderElection(elect).toByteArray();
             }
-            case RaftFrame.COMMIT -> {
-                return commit(peer, ByteBuffer.wrap(request.payload()));
-            }
+            case RaftFrame.COMMIT -> commit(peer, ByteBuffer.wrap(request.payload()));
             case RaftFrame.IS_VOTER -> {
                 HostId asked = new HostId(new String(request.payload(), StandardCharsets.UTF_8));
-                return new byte[] {(byte) (mayVote.test(asked) ? 1 : 0)};
+                yield new byte[] {(byte) (mayVote.test(asked) ? 1 : 0)};
             }
             default -> throw new IOException("unknown request kind: " + request.kind());
-        }
+        };
     }
 
     private byte[] receive(InstallSnapshotRequestProto snapshot) throws IOException {

@@ -318,7 +318,7 @@ public final class RaftVoter implements Closeable {
         int silence = division.properties().maxRpcTimeoutMs();
         return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
                 .filter(peer -> peer.getLastRpcElapsedTimeMs() < silence)
-                .sorted(Comparator.comparing(ServerRpcProto::getLastRpcElapsedTimeMs))
+                .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
                 .map(peer -> new HostId(peer.getId().getId().toStringUtf8()))
                 .toList();
     }

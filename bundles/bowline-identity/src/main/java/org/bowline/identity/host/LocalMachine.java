@@ -104,7 +104,7 @@ final class LocalMachine {
     /** The sort key for addresses. IPv4 and IPv6 are tracked separately, because one may recover before the other. */
     private record SortKey(boolean ipv6, int card) {
         static final Comparator<SortKey> ORDER =
-                Comparator.comparing(SortKey::ipv6).thenComparing(SortKey::card);
+                Comparator.comparing(SortKey::ipv6).thenComparingInt(SortKey::card);
 
         static SortKey of(Card card, InetAddress address) {
             return new SortKey(!(address instanceof Inet4Address), card.index());

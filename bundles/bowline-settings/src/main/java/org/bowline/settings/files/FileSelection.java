@@ -32,7 +32,7 @@ final class FileSelection {
         inCatalog = items.stream().map(CatalogItem::digest).collect(Collectors.toSet());
         prefix = values.one("folder").replaceFirst("/?$", "/");
         patterns = values.all("names").stream().map(FileSelection::pattern).toList();
-        BinaryOperator<CatalogItem> newer = BinaryOperator.maxBy(Comparator.comparing(CatalogItem::revision));
+        BinaryOperator<CatalogItem> newer = BinaryOperator.maxBy(Comparator.comparingInt(CatalogItem::revision));
         items.stream()
                 .flatMap(item -> item.splitByName().stream())
                 .filter(item -> isSelected(prefix + item.name()))

@@ -104,7 +104,7 @@ public final class ContentGetCommand extends BowlineCommand {
             throws RefusedException {
         Map<Path, CatalogItem> files = new TreeMap<>();
         for (CatalogItem item : ContentLookup.folder(catalog, folder).stream()
-                .sorted(Comparator.comparing(CatalogItem::revision))
+                .sorted(Comparator.comparingInt(CatalogItem::revision))
                 .toList()) {
             files.put(resolveWithin(target, item.name().substring(folder.length())), item);
         }

@@ -33,7 +33,7 @@ public final class ContentLookup {
                 .or(() -> items.stream()
                         .flatMap(item -> item.splitByName().stream())
                         .filter(item -> item.name().equals(query))
-                        .max(Comparator.comparing(CatalogItem::revision)))
+                        .max(Comparator.comparingInt(CatalogItem::revision)))
                 .orElseThrow(() -> unknown(catalog, query));
     }
 

@@ -21,6 +21,7 @@ final class RemoteInput extends BulkInputStream {
     }
 
     /** Accepts data from the client. An empty array marks the end of input. */
+    @SuppressWarnings("ReferenceEquality") // END is a marker
     synchronized void receive(byte[] bytes) {
         if (received != END) {
             received = bytes.length == 0 ? END : bytes;
@@ -37,6 +38,7 @@ final class RemoteInput extends BulkInputStream {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // END is a marker
     public synchronized int read(byte[] into, int offset, int length) throws InterruptedIOException {
         if (length == 0) {
             return 0;

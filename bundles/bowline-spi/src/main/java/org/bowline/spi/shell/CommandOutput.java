@@ -113,27 +113,22 @@ public final class CommandOutput {
      * include their fix. Null and an empty Optional become an empty string.
      */
     public static String text(@Nullable Object value) {
-        if (value == null) {
-            return "";
-        } else if (value instanceof Optional<?> optional) {
-            return text(optional.orElse(null));
-        } else if (value instanceof ColouredText coloured) {
-            return text(coloured.value());
-        } else if (value instanceof Enum<?> word) {
-            return ApiJson.MAPPER.valueToTree(word).asText();
-        } else if (value instanceof Boolean yes) {
-            return yes ? "yes" : "no";
-        } else if (value instanceof Collection<?> values) {
-            return values.stream().map(CommandOutput::text).collect(Collectors.joining(" "));
-        } else if (value instanceof Map<?, ?> map) {
-            return new TreeMap<>(map)
-                    .entrySet().stream()
-                            .map(entry -> entry.getKey() + " " + entry.getValue())
-                            .collect(Collectors.joining(", "));
-        } else if (value instanceof Reason reason) {
-            return sentence(reason.title() + ": " + reason.detail(), reason.fix());
-        }
-        return value.toString();
+        return switch (value) {
+            case null -> "";
+            case Optional<?> optional -> text(optional.orElse(null));
+            case ColouredText coloured -> text(coloured.value());
+            case Enum<?> word -> ApiJson.MAPPER.valueToTree(word).asText();
+            case Boolean yes -> yes ? "yes" : "no";
+            case Collection<?> values ->
+                values.stream().map(CommandOutput::text).collect(Collectors.joining(" "));
+            case Map<?, ?> map ->
+                new TreeMap<>(map)
+                        .entrySet().stream()
+                                .map(entry -> entry.getKey() + " " + entry.getValue())
+                                .collect(Collectors.joining(", "));
+            case Reason reason -> sentence(reason.title() + ": " + reason.detail(), reason.fix());
+            default -> value.toString();
+        };
     }
 
     /** Formats a number of bytes for display, such as {@code 1.5 MiB}. */

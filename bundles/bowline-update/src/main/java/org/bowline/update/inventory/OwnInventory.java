@@ -45,7 +45,7 @@ record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
             rows.computeIfAbsent(description.bundle.id, id -> new ArrayList<>()).addAll(rows(description));
         }
         return new Inventory(Stream.of(context.getBundles())
-                .sorted(Comparator.comparing(Bundle::getBundleId))
+                .sorted(Comparator.comparingLong(Bundle::getBundleId))
                 .map(bundle -> row(bundle, rows.getOrDefault(bundle.getBundleId(), List.of())))
                 .toList());
     }

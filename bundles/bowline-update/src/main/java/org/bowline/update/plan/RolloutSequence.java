@@ -26,7 +26,7 @@ public final class RolloutSequence {
      */
     public static List<Slot> of(GroupView view, Predicate<HostId> healthy, Set<HostId> first) {
         List<Member> order = new ArrayList<>(view.members());
-        order.sort(Comparator.comparing((Member member) -> rank(view, member.id()))
+        order.sort(Comparator.comparingInt((Member member) -> rank(view, member.id()))
                 .thenComparing(member -> !healthy.test(member.id()))
                 .thenComparing(member -> member.facts().name())
                 .thenComparing(Member::id));

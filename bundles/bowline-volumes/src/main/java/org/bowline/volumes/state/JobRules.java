@@ -66,7 +66,8 @@ record JobRules(Audit audit) implements OperationType<Job> {
     @Override
     public boolean isPermanent(IOException error) {
         return SnapshotRefusals.isFinal(error)
-                || (error instanceof RefusedException refused && refused.refusal() == SnapshotRefusals.REJECTED);
+                || (error instanceof RefusedException refused
+                        && refused.refusal().equals(SnapshotRefusals.REJECTED));
     }
 
     @Override

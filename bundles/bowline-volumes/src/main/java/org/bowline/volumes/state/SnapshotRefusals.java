@@ -76,7 +76,7 @@ public final class SnapshotRefusals {
     private SnapshotRefusals() {}
 
     public static boolean isFinal(IOException e) {
-        return e instanceof RefusedException refused && refused.refusal() == FAILED;
+        return e instanceof RefusedException refused && refused.refusal().equals(FAILED);
     }
 
     /** Returns the message of an exception without the title and the fix of a refusal. */

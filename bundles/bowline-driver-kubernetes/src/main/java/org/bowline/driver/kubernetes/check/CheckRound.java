@@ -91,7 +91,7 @@ record CheckRound(ClusterHosts hosts, Optional<CheckTargets> targets, Probes pro
     private List<Peer> neighbours() {
         Comparator<Peer> ring = Comparator.comparing(
                         (Peer node) -> node.number() < spec().self().number())
-                .thenComparing(Peer::number);
+                .thenComparingInt(Peer::number);
         return spec().nodes().stream()
                 .filter(node -> !node.equals(spec().self()) && !spec().isLeaving(node))
                 .sorted(ring)

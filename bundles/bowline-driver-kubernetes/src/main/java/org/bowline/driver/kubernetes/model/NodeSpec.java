@@ -99,7 +99,7 @@ public record NodeSpec(Assignment assignment, ClusterConfig config, Set<HostId> 
     public List<Peer> controlPlane() {
         return nodes().stream()
                 .filter(node -> node.role() == NodeRole.CONTROL_PLANE && Subnet.isAddress(node.address()))
-                .sorted(Comparator.comparing(this::isLeaving).thenComparing(Peer::number))
+                .sorted(Comparator.comparing(this::isLeaving).thenComparingInt(Peer::number))
                 .toList();
     }
 

@@ -57,7 +57,7 @@ record RotationRules(NodeSpec spec, NodeReports.Snapshot reports, List<Peer> los
         List<Peer> pending = spec.nodes().stream()
                 .filter(node -> !isDone(node, ring))
                 .sorted(Comparator.comparing((Peer node) -> node.role() == NodeRole.WORKER)
-                        .thenComparing(Peer::number))
+                        .thenComparingInt(Peer::number))
                 .toList();
         List<Peer> skipped = pending.stream().filter(overdue.or(lost::contains)).toList();
         Predicate<Peer> hasApplied = node -> reports.keysOf(node).applied().equals(ring.ids());

@@ -28,15 +28,14 @@ final class SerialPages implements HttpClient {
         CompletableFuture<HttpResponse<T>> result = new CompletableFuture<>();
         CompletableFuture<Void> processed = new CompletableFuture<>();
         CompletableFuture<?> previous = lastPage.getAndSet(processed);
-        var unused = previous.thenCompose(done -> delegate.sendAsync(request, type))
-                .whenComplete((response, error) -> {
-                    if (error == null) {
-                        result.complete(response); // the informer parses and stores the page in this call
-                    } else {
-                        result.completeExceptionally(error);
-                    }
-                    processed.complete(null);
-                });
+        var _ = previous.thenCompose(done -> delegate.sendAsync(request, type)).whenComplete((response, error) -> {
+            if (error == null) {
+                result.complete(response); // the informer parses and stores the page in this call
+            } else {
+                result.completeExceptionally(error);
+            }
+            processed.complete(null);
+        });
         return result;
     }
 
