@@ -63,7 +63,7 @@
       They are listed in karaf-assembly/src/main/karaf/org.apache.karaf.features.xml. -->
     <version.karaf.shell>4.5.0</version.karaf.shell>
     <version.jline>4.7.1</version.jline>
-    <version.jackson>2.23.1</version.jackson>
+    <version.jackson>3.3.1</version.jackson>
     <version.jackson.annotations>2.23</version.jackson.annotations>
     <version.snakeyaml>2.7</version.snakeyaml>
     <version.bouncycastle>1.87</version.bouncycastle>
@@ -79,8 +79,7 @@
     <version.commons.fileupload>1.6.0</version.commons.fileupload>
     <version.commons.io>2.22.0</version.commons.io>
     <version.sshd>2.21.0</version.sshd>
-    <!-- Version 8 needs Jackson 3. -->
-    <version.fabric8>7.9.1</version.fabric8>
+    <version.fabric8>8.0.0</version.fabric8>
     <version.jagged>1.0.0</version.jagged>
     <version.jna>5.19.1</version.jna>
     <version.rrd4j>3.10</version.rrd4j>
@@ -114,7 +113,7 @@
     <version.paxexam>4.14.0</version.paxexam>
     <version.playwright>1.66.1</version.playwright>
     <version.axe>4.11.3</version.axe>
-    <version.json.schema>1.5.9</version.json.schema>
+    <version.json.schema>3.0.9</version.json.schema>
     <version.htmlunit>5.10.0</version.htmlunit>
     <version.zxcvbn>1.9.0</version.zxcvbn>
     <version.zxing>3.6.0</version.zxing>
@@ -227,12 +226,12 @@
         <version>${version.slf4j}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${version.jackson}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${version.jackson}</version>
       </dependency>
@@ -242,17 +241,7 @@
         <version>${version.jackson.annotations}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.datatype</groupId>
-        <artifactId>jackson-datatype-jdk8</artifactId>
-        <version>${version.jackson}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.datatype</groupId>
-        <artifactId>jackson-datatype-jsr310</artifactId>
-        <version>${version.jackson}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-yaml</artifactId>
         <version>${version.jackson}</version>
       </dependency>
@@ -376,7 +365,7 @@
         <version>${version.json.schema}</version>
         <exclusions>
           <exclusion>
-            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <groupId>tools.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-yaml</artifactId>
           </exclusion>
         </exclusions>

@@ -39,10 +39,8 @@
 
   <feature name="bowline-json" version="${version.jackson}" description="Jackson">
     <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-annotations/${version.jackson.annotations}</bundle>
-    <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-core/${version.jackson}</bundle>
-    <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-databind/${version.jackson}</bundle>
-    <bundle dependency="true">mvn:com.fasterxml.jackson.datatype/jackson-datatype-jdk8/${version.jackson}</bundle>
-    <bundle dependency="true">mvn:com.fasterxml.jackson.datatype/jackson-datatype-jsr310/${version.jackson}</bundle>
+    <bundle dependency="true">mvn:tools.jackson.core/jackson-core/${version.jackson}</bundle>
+    <bundle dependency="true">mvn:tools.jackson.core/jackson-databind/${version.jackson}</bundle>
   </feature>
 
   <feature name="bowline-http" version="${version.felix.http.jetty12}" description="Jetty 12 behind the OSGi HTTP whiteboard">

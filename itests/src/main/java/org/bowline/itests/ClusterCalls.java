@@ -1,6 +1,5 @@
 package org.bowline.itests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.StreamSupport;
 import org.bowline.base.json.Json;
+import tools.jackson.databind.JsonNode;
 
 /** REST helpers that create and observe a group's cluster. */
 public final class ClusterCalls {
@@ -72,14 +72,14 @@ public final class ClusterCalls {
 
     /** Returns the ID of a linked host. */
     public static String id(Agent seenBy, Agent host) throws IOException {
-        return Site.row(seenBy, host.name()).path("id").asText();
+        return Site.row(seenBy, host.name()).path("id").asString();
     }
 
     /** Waits until the cluster is running with the given number of nodes. */
     public static void awaitRunning(Agent seenBy, int nodes) throws IOException {
         Site.await("a running cluster of " + nodes + " nodes, seen by " + seenBy.name(), Site.TIMEOUT, () -> {
             JsonNode cluster = current(seenBy);
-            return cluster.path("state").asText().equals("running")
+            return cluster.path("state").asString().equals("running")
                     && cluster.path("nodes").size() == nodes;
         });
     }
@@ -88,8 +88,8 @@ public final class ClusterCalls {
     public static void awaitReady(Agent seenBy, Agent host) throws IOException {
         Site.await(host.name() + " is Ready, seen by " + seenBy.name(), Site.TIMEOUT, () -> {
             JsonNode row = Site.row(seenBy, host.name());
-            return row.path("status").asText().equals("ready")
-                    && row.path("health").path("state").asText().equals("healthy")
+            return row.path("status").asString().equals("ready")
+                    && row.path("health").path("state").asString().equals("healthy")
                     && Site.synced(row);
         });
     }
@@ -120,7 +120,7 @@ public final class ClusterCalls {
         JsonNode rows = seenBy.rest().get("/hosts").path("items");
         return List.copyOf(new TreeSet<>(StreamSupport.stream(rows.spliterator(), false)
                 .filter(row -> row.path("leader").asBoolean())
-                .map(row -> row.path("name").asText())
+                .map(row -> row.path("name").asString())
                 .toList()));
     }
 

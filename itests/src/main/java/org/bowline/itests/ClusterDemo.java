@@ -1,6 +1,5 @@
 package org.bowline.itests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The second part of the demo. Two linked hosts form a cluster that serves a page on each node, a third host joins, one
@@ -44,7 +44,7 @@ record ClusterDemo(List<Agent> hosts, Path providers, Path folder, Consumer<Stri
                 () -> Site.row(leader, worker.name())
                         .path("health")
                         .path("state")
-                        .asText()
+                        .asString()
                         .equals("unreachable"));
         leader.rest().delete("/cluster/nodes/" + ClusterCalls.id(leader, worker));
         ClusterCalls.awaitRunning(leader, 2);
@@ -60,7 +60,7 @@ record ClusterDemo(List<Agent> hosts, Path providers, Path folder, Consumer<Stri
         return leader.rest()
                 .upload(file, file.getFileName().toString())
                 .path("digest")
-                .asText();
+                .asString();
     }
 
     private void awaitReady(Agent leader) throws IOException {
@@ -78,7 +78,7 @@ record ClusterDemo(List<Agent> hosts, Path providers, Path folder, Consumer<Stri
         StringBuilder pages = new StringBuilder();
         for (JsonNode node : ClusterCalls.current(leader).path("nodes")) {
             pages.append(pages.isEmpty() ? "" : ", ")
-                    .append(page(leader, node.path("name").asText()));
+                    .append(page(leader, node.path("name").asString()));
         }
         return pages.toString();
     }
@@ -86,8 +86,8 @@ record ClusterDemo(List<Agent> hosts, Path providers, Path folder, Consumer<Stri
     /** Verifies that the node serves its page, and returns the URL. */
     private static String page(Agent leader, String name) throws IOException {
         for (JsonNode node : ClusterCalls.current(leader).path("nodes")) {
-            if (node.path("name").asText().equals(name)) {
-                String page = node.path("facts").elements().next().asText().replaceFirst(".*(http://)", "$1");
+            if (node.path("name").asString().equals(name)) {
+                String page = node.path("facts").iterator().next().asString().replaceFirst(".*(http://)", "$1");
                 read(page, name);
                 return page;
             }

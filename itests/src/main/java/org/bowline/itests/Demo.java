@@ -1,8 +1,5 @@
 package org.bowline.itests;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +16,9 @@ import org.bowline.base.json.Json;
 import org.bowline.itests.kubernetes.Inputs;
 import org.bowline.itests.kubernetes.KubernetesDemo;
 import org.bowline.itests.kubernetes.KubernetesSite;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Demonstrates the main workflow: starts agents, links them with tokens, uploads a file and waits until it reaches
@@ -147,7 +147,7 @@ public final class Demo {
         print("Uploading %s (%.1f MB) on %s"
                 .formatted(name, Files.size(content) / 1e6, linked.get(0).name()));
         JsonNode item = linked.get(0).rest().upload(content, name);
-        String digest = item.path("digest").asText();
+        String digest = item.path("digest").asString();
         int[] shown = {-1};
         Site.await("all hosts Synced", Duration.ofMinutes(30), () -> {
             JsonNode rows = linked.get(0).rest().get("/hosts").path("items");

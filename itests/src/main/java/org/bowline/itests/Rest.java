@@ -1,6 +1,5 @@
 package org.bowline.itests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -19,6 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.bowline.base.connection.AcceptAnyCertificate;
 import org.bowline.base.json.Json;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A client for one agent's REST API that authenticates with an API token. It trusts any certificate, so use it only for
@@ -62,7 +63,7 @@ public final class Rest {
     public record Response(int status, JsonNode body, java.net.http.HttpHeaders headers) {
         /** The refusal code, such as {@code token-expired}; empty if the request was not refused. */
         public String refusal() {
-            return body.path("type").asText().replace("urn:bowline:problem:", "");
+            return body.path("type").asString().replace("urn:bowline:problem:", "");
         }
     }
 
@@ -206,8 +207,8 @@ public final class Rest {
     private static JsonNode read(byte[] body) {
         try {
             return body.length == 0 ? Json.MAPPER.nullNode() : Json.MAPPER.readTree(body);
-        } catch (IOException e) {
-            return Json.MAPPER.getNodeFactory().textNode(new String(body, StandardCharsets.UTF_8));
+        } catch (JacksonException e) {
+            return Json.MAPPER.getNodeFactory().stringNode(new String(body, StandardCharsets.UTF_8));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.bowline.itests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.bowline.base.hash.Sha256;
+import tools.jackson.databind.JsonNode;
 
 /** A set of packaged agents on this machine, with helpers for common operator tasks over REST. */
 public class Site implements AutoCloseable {
@@ -114,7 +114,7 @@ public class Site implements AutoCloseable {
             token[0] = leader.rest().post("/leader", Map.of()).path("token");
             return token[0].path("leftSeconds").asDouble() > MIN_TOKEN_LIFETIME.toSeconds();
         });
-        return token[0].path("text").asText();
+        return token[0].path("text").asString();
     }
 
     /**
@@ -142,12 +142,12 @@ public class Site implements AutoCloseable {
         if (last.isNull()) { // the module was replaced and has no record of the last link
             return link.path("follower").asBoolean();
         }
-        if (UNREACHABLE_CODES.contains(last.at("/reason/code").asText())) {
+        if (UNREACHABLE_CODES.contains(last.at("/reason/code").asString())) {
             follower.rest().post("/link", Map.of("token", token));
-        } else if (last.path("status").asText().equals("failed")) {
+        } else if (last.path("status").asString().equals("failed")) {
             throw new IOException(follower.name() + " did not link: " + last);
         }
-        return last.path("status").asText().equals("completed");
+        return last.path("status").asString().equals("completed");
     }
 
     /** Waits until the host has left its group and can be linked again. */
@@ -167,8 +167,8 @@ public class Site implements AutoCloseable {
         String[] cause = {""};
         await("the link fails", limit, () -> {
             JsonNode last = agent.rest().get("/link").path("last");
-            cause[0] = last.path("reason").path("code").asText();
-            return last.path("status").asText().equals("failed");
+            cause[0] = last.path("reason").path("code").asString();
+            return last.path("status").asString().equals("failed");
         });
         return cause[0];
     }
@@ -210,7 +210,7 @@ public class Site implements AutoCloseable {
     /** Returns the named row of an agent's host table. */
     public static JsonNode row(Agent agent, String name) throws IOException {
         for (JsonNode row : agent.rest().get("/hosts").path("items")) {
-            if (row.path("name").asText().equals(name)) {
+            if (row.path("name").asString().equals(name)) {
                 return row;
             }
         }
@@ -219,7 +219,7 @@ public class Site implements AutoCloseable {
 
     /** Whether a row in the Linked Edge Hosts table shows Synced. */
     public static boolean synced(JsonNode row) {
-        return row.path("content").path("state").asText().equals("synced");
+        return row.path("content").path("state").asString().equals("synced");
     }
 
     /** Downloads a content item from the agent and returns its SHA-256. */

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Updates two hosts to a new agent version and rolls them back, with power cuts along the way. The profiles
@@ -100,7 +100,7 @@ class AgentUpdateSlowIT {
                     () -> agent.rest()
                             .get("/updates")
                             .path("hosts")
-                            .findValuesAsText("product")
+                            .findValuesAsString("product")
                             .containsAll(List.of(TestAgents.product(), NEXT_AGENT)));
         }
     }
@@ -130,7 +130,7 @@ class AgentUpdateSlowIT {
         assertThat(site.versionMismatch(API, TestAgents.product())).isEmpty();
         assertThat(site.versionMismatch(MODULE, NEXT_MODULE)).isEmpty();
         for (Agent agent : site.group()) {
-            assertThat(agent.rest().get("/content").findValuesAsText("name")).contains("between.bin");
+            assertThat(agent.rest().get("/content").findValuesAsString("name")).contains("between.bin");
             assertThat(hasTheSetting(agent)).isTrue();
         }
     }
@@ -142,7 +142,7 @@ class AgentUpdateSlowIT {
 
         JsonNode ended = rollouts.ended(rollouts.start(rollouts.upload(broken)));
 
-        assertThat(ended.path("lanes").findValuesAsText("state")).containsExactly("returned", "waiting");
+        assertThat(ended.path("lanes").findValuesAsString("state")).containsExactly("returned", "waiting");
         canary.awaitReady();
         assertThat(site.versionMismatch(API, TestAgents.product())).isEmpty();
         site.uploadReachesAll("afterwards.bin");

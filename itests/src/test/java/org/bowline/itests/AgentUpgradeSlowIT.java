@@ -22,7 +22,7 @@ class AgentUpgradeSlowIT {
             Agent agent = site.start(TestAgents.agent("alpha")).awaitReady();
             assertThat(Rollouts.versions(agent, "org.bowline.api")).containsExactly("0.1.5");
             Path text = Files.writeString(files.resolve("kept.txt"), "kept");
-            String digest = agent.rest().upload(text, "kept.txt").path("digest").asText();
+            String digest = agent.rest().upload(text, "kept.txt").path("digest").asString();
             agent.stop();
 
             Files.move(home, files.resolve("old"));

@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A three-node control plane loses one machine, and later all of them. The hosts are restored on new machines. The
@@ -55,7 +55,7 @@ class BackupSlowIT {
         digest = a.rest()
                 .upload(Files.write(files.resolve("blob"), bytes), "blob")
                 .path("digest")
-                .asText();
+                .asString();
         token = Shell.run(a, "", "api-token:create", "kept", "--role", "admin")
                 .output()
                 .strip();
@@ -152,7 +152,7 @@ class BackupSlowIT {
                 .contains(id + " was restored or has lost its Raft log");
         Site.awaitHosts(a, 3, Site::synced, "three Synced hosts", Site.TIMEOUT);
         assertThat(Site.digestOf(newB, digest)).isEqualTo(digest);
-        assertThat(newB.rest().get("/audit").findValuesAsText("action")).contains("host.restore", "link.join");
+        assertThat(newB.rest().get("/audit").findValuesAsString("action")).contains("host.restore", "link.join");
         ClusterCalls.awaitRunning(newB, 3);
 
         c.kill();
@@ -209,7 +209,7 @@ class BackupSlowIT {
 
         assertThat(asBefore.get("/diagnostics/state").findPath("generation").asInt())
                 .isEqualTo(2);
-        assertThat(asBefore.get("/hosts").path("items").findValuesAsText("name"))
+        assertThat(asBefore.get("/hosts").path("items").findValuesAsString("name"))
                 .contains("alpha", "beta", "gamma");
         assertThat(upload(newA, "again")).isEqualTo(201);
     }

@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Rolls out a release with each kind of fault. The canary must roll back automatically, no other host may install the
@@ -108,13 +108,13 @@ class BadReleaseLongIT {
 
         JsonNode rollout = rollouts.ended(id);
 
-        assertThat(rollout.path("state").asText()).as("%s", rollout).isEqualTo("ended");
-        assertThat(rollout.path("reason").asText())
+        assertThat(rollout.path("state").asString()).as("%s", rollout).isEqualTo("ended");
+        assertThat(rollout.path("reason").asString())
                 .startsWith("beta rolled back: ")
                 .contains(reason);
-        assertThat(rollout.path("lanes").findValuesAsText("name")).containsExactly("beta", "gamma", "alpha");
-        assertThat(rollout.path("lanes").findValuesAsText("state")).containsExactly("returned", "waiting", "waiting");
-        assertThat(rollout.path("lanes").path(0).path("reason").asText()).contains(reason);
+        assertThat(rollout.path("lanes").findValuesAsString("name")).containsExactly("beta", "gamma", "alpha");
+        assertThat(rollout.path("lanes").findValuesAsString("state")).containsExactly("returned", "waiting", "waiting");
+        assertThat(rollout.path("lanes").path(0).path("reason").asString()).contains(reason);
         JsonNode shown = rollout.path("reason");
         Site.await("another host shows the reason", Site.TIMEOUT, () -> elsewhere("/rollout/reason", shown));
         Site.await("the history shows the reason", Site.TIMEOUT, () -> elsewhere("/history/0/outcome", shown));

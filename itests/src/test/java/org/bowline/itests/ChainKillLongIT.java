@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Kills one host while an upload is relayed along the chain: the leader, a relaying host, or the last host. Afterwards
@@ -69,7 +69,7 @@ class ChainKillLongIT {
 
     private static Optional<String> upload(Agent leader, Path file) {
         try {
-            return Optional.of(leader.rest().upload(file, "file").path("digest").asText());
+            return Optional.of(leader.rest().upload(file, "file").path("digest").asString());
         } catch (IOException e) {
             return Optional.empty(); // the leader was killed
         }
@@ -91,7 +91,7 @@ class ChainKillLongIT {
 
     private static void assertCompleteOnAllHosts(Site site, Optional<String> accepted) throws IOException {
         List<String> listed =
-                site.agents().get(0).rest().get("/content").path("items").findValuesAsText("digest");
+                site.agents().get(0).rest().get("/content").path("items").findValuesAsString("digest");
         assertThat(listed).containsAll(accepted.stream().toList());
         site.awaitSynced();
         for (Agent agent : site.agents()) {
@@ -105,10 +105,10 @@ class ChainKillLongIT {
     private static void clear(Site site) throws IOException {
         Rest leader = site.agents().get(0).rest();
         for (JsonNode upload : leader.get("/uploads").path("items")) {
-            leader.delete("/uploads/" + upload.path("id").asText());
+            leader.delete("/uploads/" + upload.path("id").asString());
         }
         for (JsonNode item : leader.get("/content").path("items")) {
-            leader.delete("/content/" + item.path("digest").asText());
+            leader.delete("/content/" + item.path("digest").asString());
         }
         for (Agent agent : site.agents()) {
             Site.await(agent.name() + " has freed its disk", Site.TIMEOUT, () -> stored(agent) == 0);

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Cuts the power to the host that is creating or deleting a cluster, after each change that the operation makes to the
@@ -127,7 +127,7 @@ class ClusterKillLongIT {
     private static boolean killAfter(int changes, Agent active, String ended) throws Exception {
         JsonNode seen = Site.state(active);
         for (int left = changes; left > 0; ) {
-            if (ClusterCalls.current(active).path("state").asText().equals(ended)) {
+            if (ClusterCalls.current(active).path("state").asString().equals(ended)) {
                 return false;
             }
             JsonNode now = Site.state(active);

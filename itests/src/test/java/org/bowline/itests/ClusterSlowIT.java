@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A cluster scenario with five hosts and a sixth that joins later. A host must be a leader if and only if it is a
@@ -81,9 +81,9 @@ class ClusterSlowIT {
         }
         assertThat(ClusterCalls.hasToken(d)).isFalse();
         assertThat(ClusterCalls.hasToken(e)).isFalse();
-        assertThat(Site.row(e, "delta").path("role").asText()).isEqualTo("worker");
-        assertThat(Site.row(e, "delta").path("status").asText()).isEqualTo("in-use");
-        assertThat(Site.row(a, "epsilon").path("status").asText()).isEqualTo("ready");
+        assertThat(Site.row(e, "delta").path("role").asString()).isEqualTo("worker");
+        assertThat(Site.row(e, "delta").path("status").asString()).isEqualTo("in-use");
+        assertThat(Site.row(a, "epsilon").path("status").asString()).isEqualTo("ready");
         assertAllLeadersShareJoinTokensAndUsers();
     }
 
@@ -137,9 +137,9 @@ class ClusterSlowIT {
     private static List<String> revisions(Agent agent) throws IOException {
         List<String> revisions = new ArrayList<>();
         for (JsonNode item : agent.rest().get("/content").path("items")) {
-            if (item.path("name").asText().equals("both.txt")) {
+            if (item.path("name").asString().equals("both.txt")) {
                 revisions.add(item.path("revision").asInt() + " "
-                        + item.path("digest").asText());
+                        + item.path("digest").asString());
             }
         }
         return revisions.stream().distinct().toList();
@@ -163,8 +163,8 @@ class ClusterSlowIT {
                     () -> agent.rest().get(shared).toString().contains("192.0.2.7")
                             && hosts(agent).contains("gate-7"));
         }
-        assertThat(a.rest().get(own).at("/values/name/0").asText()).isEqualTo("alpha");
-        assertThat(a.rest().get("/config/journal").at("/items/0/hostName").asText())
+        assertThat(a.rest().get(own).at("/values/name/0").asString()).isEqualTo("alpha");
+        assertThat(a.rest().get("/config/journal").at("/items/0/hostName").asString())
                 .isEqualTo("gamma");
         assertThat(set(e, own, "name", "epsilon")).isEqualTo(200);
         for (Agent agent : site.agents()) {
@@ -176,7 +176,7 @@ class ClusterSlowIT {
     }
 
     private static List<String> hosts(Agent agent) throws IOException {
-        return agent.rest().get("/hosts").path("items").findValuesAsText("name");
+        return agent.rest().get("/hosts").path("items").findValuesAsString("name");
     }
 
     private static int set(Agent agent, String path, String field, String to) throws IOException {
@@ -258,7 +258,11 @@ class ClusterSlowIT {
         Site.await(
                 "alpha is unreachable",
                 Site.TIMEOUT,
-                () -> Site.row(b, "alpha").path("health").path("state").asText().equals("unreachable"));
+                () -> Site.row(b, "alpha")
+                        .path("health")
+                        .path("state")
+                        .asString()
+                        .equals("unreachable"));
 
         ClusterCalls.submit(
                 b, "/cluster/nodes/" + ClusterCalls.id(b, a) + "/replace", Map.of("by", ClusterCalls.id(b, f)));
@@ -297,13 +301,13 @@ class ClusterSlowIT {
                     && leaders.equals(withToken(b, c, f));
         });
         assertThat(Site.failure(d, dead, Site.TIMEOUT)).isIn("token-unknown", "not-leading");
-        assertThat(Site.row(c, "alpha").path("status").asText()).isEqualTo("deleting");
+        assertThat(Site.row(c, "alpha").path("status").asString()).isEqualTo("deleting");
         a.start().awaitReady();
         for (Agent agent : List.of(a, b, c, f)) {
             Site.awaitHosts(
                     agent,
                     4,
-                    row -> row.path("status").asText().equals("ready") && Site.synced(row),
+                    row -> row.path("status").asString().equals("ready") && Site.synced(row),
                     "four Ready and Synced hosts",
                     Site.TIMEOUT);
         }

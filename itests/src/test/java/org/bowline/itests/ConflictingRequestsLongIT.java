@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends two conflicting requests at about the same time. One must succeed, and the other must be refused because of the
@@ -108,9 +108,9 @@ class ConflictingRequestsLongIT {
         Site.await("the link attempt finishes", Site.TIMEOUT, () -> {
             last[0] = b.rest().get("/link").path("last");
             return List.of("completed", "failed")
-                    .contains(last[0].path("status").asText());
+                    .contains(last[0].path("status").asString());
         });
-        return last[0].path("reason").path("code").asText();
+        return last[0].path("reason").path("code").asString();
     }
 
     @Test
@@ -156,7 +156,7 @@ class ConflictingRequestsLongIT {
                 "name: idle\nversion: 1.0.0\nevery-node: {start: exec sleep 100000}\n");
         Path provider = ProviderFile.write(files.resolve("idle.provider"), folder);
         for (int round = 0; round < ROUNDS; round++) {
-            String digest = a.rest().upload(provider, "idle").path("digest").asText();
+            String digest = a.rest().upload(provider, "idle").path("digest").asString();
             ClusterCalls.awaitReady(a, a);
             Map<String, Object> order = ClusterCalls.createRequest(a, digest, List.of(a), List.of());
 

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Exports content as files on a follower, both through the setting and with {@code content:get}. The tests run in
@@ -66,9 +66,9 @@ class ContentFilesSlowIT {
     private static void awaitState(Agent host, String state, String reason) throws IOException {
         Site.await(host.name() + " is " + state + ": " + reason, Site.TIMEOUT, () -> {
             for (JsonNode row : leader.rest().get(SETTING).path("hosts")) {
-                if (row.path("name").asText().equals(host.name())) {
-                    return row.path("state").asText().equals(state)
-                            && row.path("reason").asText().contains(reason);
+                if (row.path("name").asString().equals(host.name())) {
+                    return row.path("state").asString().equals(state)
+                            && row.path("reason").asString().contains(reason);
                 }
             }
             return false;

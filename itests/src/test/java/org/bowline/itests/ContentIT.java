@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests content sync on packaged agents: full disks, a power cut during a transfer, and a host that joins late. The
@@ -68,7 +68,7 @@ class ContentIT {
         var unknown = c.rest().send("PUT", "/uploads/large.bin", withUnknownLength(file));
 
         assertThat(List.of(known.refusal(), unknown.refusal())).containsOnly("store-full");
-        assertThat(known.body().path("detail").asText()).matches(".* needs .* free");
+        assertThat(known.body().path("detail").asString()).matches(".* needs .* free");
         assertThat(c.rest().get("/content").path("items")).isEmpty();
         Path fits = random("fits.bin", 1 << 20);
         Site.await("the space of the refused uploads is free again", TIMEOUT, () -> {
@@ -94,7 +94,7 @@ class ContentIT {
         site.linkAll();
         Path file = random("first.bin", 1 << 20);
 
-        String digest = a.rest().upload(file, "first.bin").path("digest").asText();
+        String digest = a.rest().upload(file, "first.bin").path("digest").asString();
 
         assertThat(digest).isEqualTo(sha256(file));
         site.awaitSynced();
@@ -108,7 +108,7 @@ class ContentIT {
                 () -> b.rest()
                         .get("/content")
                         .path("items")
-                        .findValuesAsText("name")
+                        .findValuesAsString("name")
                         .equals(List.of("first.bin", "same.bin")));
         a.rest().delete("/content/" + digest + "?name=same.bin");
     }
@@ -152,9 +152,9 @@ class ContentIT {
     /** Downloads all three content items from an agent and checks their digests. */
     private static void assertHoldsAll(Agent agent) throws IOException {
         JsonNode items = agent.rest().get("/content").path("items");
-        assertThat(items.findValuesAsText("name")).contains("first.bin", "second.bin", "last.bin");
+        assertThat(items.findValuesAsString("name")).contains("first.bin", "second.bin", "last.bin");
         for (JsonNode item : items) {
-            String digest = item.path("digest").asText();
+            String digest = item.path("digest").asString();
             assertThat(Site.digestOf(agent, digest)).isEqualTo(digest);
         }
     }
@@ -166,7 +166,7 @@ class ContentIT {
     }
 
     private static boolean isLimited() throws IOException {
-        List<String> states = a.rest().get(TRANSFER).path("hosts").findValuesAsText("state");
+        List<String> states = a.rest().get(TRANSFER).path("hosts").findValuesAsString("state");
         return states.equals(List.of("applied", "applied", "applied"));
     }
 
@@ -198,7 +198,7 @@ class ContentIT {
                 TIMEOUT,
                 () -> a.rest().get("/uploads").at("/items/0/offset").asInt() == 1000);
         assertThat(a.rest().get("/content").required("total").asInt()).isEqualTo(before);
-        a.rest().delete("/uploads/" + a.rest().get("/uploads").at("/items/0/id").asText());
+        a.rest().delete("/uploads/" + a.rest().get("/uploads").at("/items/0/id").asString());
         assertThat(a.rest().get("/uploads").path("items")).isEmpty();
     }
 
@@ -209,19 +209,19 @@ class ContentIT {
 
         JsonNode taken = a.rest().upload(file, "third.bin");
 
-        assertThat(taken.path("noSpaceOn").findValuesAsText("name")).containsExactly("gamma");
-        String digest = taken.path("digest").asText();
+        assertThat(taken.path("noSpaceOn").findValuesAsString("name")).containsExactly("gamma");
+        String digest = taken.path("digest").asString();
 
         Site.await("beta has the change", TIMEOUT, () -> Site.synced(Site.row(a, "beta")));
         assertThat(Site.digestOf(b, digest)).isEqualTo(digest);
         Site.await("gamma reports the space it needs", TIMEOUT, () -> {
             JsonNode cell = Site.row(a, "gamma").path("content");
-            return cell.path("state").asText().equals("not-synced")
-                    && cell.path("reason").asText().contains("MiB needed");
+            return cell.path("state").asString().equals("not-synced")
+                    && cell.path("reason").asString().contains("MiB needed");
         });
         for (JsonNode item : a.rest().get("/content").path("items")) {
-            if (item.path("name").asText().equals("second.bin")) {
-                a.rest().delete("/content/" + item.path("digest").asText());
+            if (item.path("name").asString().equals("second.bin")) {
+                a.rest().delete("/content/" + item.path("digest").asString());
             }
         }
         site.awaitSynced();
@@ -246,7 +246,7 @@ class ContentIT {
 
         assertThat(items).hasSize(1000);
         site.awaitSynced();
-        String last = items.get(999).path("digest").asText();
+        String last = items.get(999).path("digest").asString();
         assertThat(Site.digestOf(b, last)).isEqualTo(last);
         assertThat(b.rest().get("/content").required("total").asInt()).isEqualTo(before + 1000);
     }
@@ -261,7 +261,7 @@ class ContentIT {
         a.rest().delete("/content?folder=maps");
 
         assertThat(a.rest().get("/content").required("total").asInt()).isEqualTo(before - 1000);
-        assertThat(a.rest().get("/audit").findValuesAsText("subject")).containsOnlyOnce("maps/");
+        assertThat(a.rest().get("/audit").findValuesAsString("subject")).containsOnlyOnce("maps/");
         for (Agent agent : site.agents()) {
             File references = agent.base().resolve("data/store/refs").toFile();
             Site.await(
@@ -277,7 +277,7 @@ class ContentIT {
         Rest.Response response = a.rest().send("PUT", "/uploads/bad.tar", BodyPublishers.ofByteArray(provider));
 
         assertThat(response.refusal()).isEqualTo("provider-invalid");
-        assertThat(a.rest().get("/content").findValuesAsText("name")).doesNotContain("bad.tar");
+        assertThat(a.rest().get("/content").findValuesAsString("name")).doesNotContain("bad.tar");
     }
 
     /** The archive's manifest is replaced with a named pipe, which blocks the parser until the JVM aborts. */
@@ -287,7 +287,7 @@ class ContentIT {
         TestImages images = new TestImages();
         images.list("app:1", images.image("amd64", TestImages.layer(100, 1)));
         Path archive = Files.write(files.resolve("app.tar"), images.tar());
-        String digest = a.rest().upload(archive, "app.tar").path("digest").asText();
+        String digest = a.rest().upload(archive, "app.tar").path("digest").asString();
         String hex = digest.substring("sha256:".length());
         Path store = b.base().resolve("data/store");
         Site.await("beta has the archive", TIMEOUT, () -> Files.exists(store.resolve("refs/" + hex)));
@@ -295,7 +295,7 @@ class ContentIT {
                 .resolve(Json.MAPPER
                         .readTree(store.resolve("refs/" + hex).toFile())
                         .at("/item/manifest")
-                        .asText()
+                        .asString()
                         .substring("sha256:".length()));
         byte[] original = Files.readAllBytes(manifest);
         ExternalProgram.run("sh", "-c", "mkfifo \"$0.pipe\" && mv \"$0.pipe\" \"$0\"", manifest.toString());
@@ -311,7 +311,7 @@ class ContentIT {
         Site.await(
                 "alpha shows the quarantine",
                 TIMEOUT,
-                () -> Site.row(a, "beta").at("/content/reason").asText().contains("app.tar"));
+                () -> Site.row(a, "beta").at("/content/reason").asString().contains("app.tar"));
         assertThat(b.rest()
                         .send("GET", "/images/" + digest, BodyPublishers.noBody())
                         .refusal())

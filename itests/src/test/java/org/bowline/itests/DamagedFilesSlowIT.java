@@ -29,7 +29,7 @@ class DamagedFilesSlowIT {
             }
             agent.start().awaitReady();
             Site.await("healthy", Site.TIMEOUT, () -> health(agent).equals("healthy"));
-            String id = agent.rest().get("/hosts").at("/items/0/id").asText();
+            String id = agent.rest().get("/hosts").at("/items/0/id").asString();
             agent.kill();
 
             Path data = agent.base().resolve("data");
@@ -53,7 +53,7 @@ class DamagedFilesSlowIT {
             Files.write(key, whole);
             agent.awaitReady();
 
-            assertThat(agent.rest().get("/hosts").at("/items/0/id").asText()).isEqualTo(id);
+            assertThat(agent.rest().get("/hosts").at("/items/0/id").asString()).isEqualTo(id);
             Site.await("healthy again", Site.TIMEOUT, () -> health(agent).equals("healthy"));
         }
     }
@@ -97,12 +97,12 @@ class DamagedFilesSlowIT {
     }
 
     private static String health(Agent agent) throws IOException {
-        return agent.rest().get("/hosts").at("/items/0/health/state").asText();
+        return agent.rest().get("/hosts").at("/items/0/health/state").asString();
     }
 
     private static String reason(Agent agent) {
         try {
-            return agent.rest().get("/health").path("reason").asText();
+            return agent.rest().get("/health").path("reason").asString();
         } catch (IOException e) {
             return ""; // not listening yet
         }

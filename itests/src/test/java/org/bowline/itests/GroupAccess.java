@@ -18,7 +18,7 @@ final class GroupAccess {
         Site.await(
                 name + " on " + host.name(),
                 Site.TIMEOUT,
-                () -> host.rest().get("/users").findValuesAsText("name").contains(name));
+                () -> host.rest().get("/users").findValuesAsString("name").contains(name));
         new Rest(host.url(), "").post("/session", Map.of("name", name, "password", PASSWORD));
     }
 
@@ -27,7 +27,7 @@ final class GroupAccess {
         return leader.rest()
                 .post("/join-tokens", Map.of("name", name, "hours", 1, "uses", 2))
                 .path("yaml")
-                .asText()
+                .asString()
                 .replaceAll("(?s).*token: (\\S+).*", "$1");
     }
 

@@ -1,12 +1,12 @@
 package org.bowline.itests;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Polls the host table on every host about ten times a second until closed, and records missing hosts and wrong roles.
@@ -69,7 +69,7 @@ final class HostTableWatch implements AutoCloseable {
             return; // the module is restarting, so there is no table
         }
         polls.incrementAndGet();
-        if (table.findValuesAsText("state").contains("syncing")) {
+        if (table.findValuesAsString("state").contains("syncing")) {
             syncing.incrementAndGet();
         }
         if (table.size() != agents.size()) {

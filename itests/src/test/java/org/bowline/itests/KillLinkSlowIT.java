@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An interrupted link must not leave a half-linked member. The test cuts the power to either host right after a chosen
@@ -123,7 +123,7 @@ class KillLinkSlowIT {
 
     private static boolean isLinking() throws IOException {
         JsonNode link = follower.rest().get("/link");
-        String status = link.path("last").path("status").asText();
+        String status = link.path("last").path("status").asString();
         return status.equals("pending") || status.equals("in-progress");
     }
 

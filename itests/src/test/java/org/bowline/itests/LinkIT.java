@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /** Tests linking with three packaged agents, from the first token to the last unlink. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -56,9 +56,9 @@ class LinkIT {
     void tokenHoldsTheLeadersAddressAndAOneTimePassword() throws Exception {
         JsonNode token = decoded(Site.token(a));
 
-        assertThat(token.path("ip")).extracting(JsonNode::asText).containsExactly("127.0.0.1");
+        assertThat(token.path("ip")).extracting(JsonNode::asString).containsExactly("127.0.0.1");
         assertThat(token.path("port").path("tls").asInt()).isEqualTo(a.files().tls());
-        assertThat(Base64.getUrlDecoder().decode(token.path("otp").asText())).hasSize(16);
+        assertThat(Base64.getUrlDecoder().decode(token.path("otp").asString())).hasSize(16);
         assertThat(token.path("life").asInt()).isEqualTo(120);
     }
 
@@ -133,11 +133,11 @@ class LinkIT {
 
         Rest.Response upload = b.rest().send("PUT", "/uploads/x.bin", BodyPublishers.ofString("bytes"));
         assertThat(upload.refusal()).isEqualTo("use-the-leader");
-        assertThat(upload.body().path("detail").asText()).contains("127.0.0.1");
+        assertThat(upload.body().path("detail").asString()).contains("127.0.0.1");
 
         Rest.Response stop = a.rest().send("DELETE", "/leader", BodyPublishers.noBody());
         assertThat(stop.refusal()).isEqualTo("has-followers");
-        assertThat(stop.body().path("fix").asText()).isNotEmpty();
+        assertThat(stop.body().path("fix").asString()).isNotEmpty();
     }
 
     @Test
@@ -148,7 +148,7 @@ class LinkIT {
         Site.awaitHosts(c, 2, row -> true, "beta gone", TIMEOUT);
         Site.awaitHosts(b, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
 
-        a.rest().delete("/hosts/" + Site.row(a, "gamma").path("id").asText());
+        a.rest().delete("/hosts/" + Site.row(a, "gamma").path("id").asString());
         Site.awaitHosts(a, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
         Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
     }
@@ -173,7 +173,7 @@ class LinkIT {
         Shell.Outcome hosts = Shell.run(c, "", "host:list", "-o", "json");
         assertThat(hosts.exitCode()).as(hosts.errors()).isZero();
         JsonNode rows = Json.MAPPER.readTree(hosts.output()).path("items");
-        assertThat(rows).extracting(row -> row.path("name").asText()).containsExactly("gamma", "alpha");
+        assertThat(rows).extracting(row -> row.path("name").asString()).containsExactly("gamma", "alpha");
 
         Shell.Outcome token = Shell.run(c, "", "link:token", "--no-format");
         assertThat(token.exitCode()).as(token.errors()).isZero();
@@ -198,7 +198,7 @@ class LinkIT {
     @Order(10)
     void onlyDocumentedPortsAreOpen() throws Exception {
         for (Agent agent : site.agents()) {
-            String registry = agent.rest().get("/registry").path("address").asText();
+            String registry = agent.rest().get("/registry").path("address").asString();
             Set<Integer> documented = Set.copyOf(List.of(
                     agent.files().ui(),
                     agent.files().tls(),
@@ -238,9 +238,9 @@ class LinkIT {
     private static String table(Agent agent) throws IOException {
         List<String> rows = new ArrayList<>();
         for (JsonNode row : agent.rest().get("/hosts").path("items")) {
-            rows.add(row.path("name").asText()
+            rows.add(row.path("name").asString()
                     + (row.path("leader").asBoolean() ? " leader " : " ")
-                    + row.path("status").asText());
+                    + row.path("status").asString());
         }
         return String.join(", ", rows);
     }

@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import org.bowline.base.file.AtomicFiles;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests each configuration problem that makes a link fail. Both hosts must show the reason, and nothing may change. */
 class LinkRefusalSlowIT {
@@ -47,7 +47,7 @@ class LinkRefusalSlowIT {
 
         JsonNode reason = assertRefused("os-differs");
 
-        assertThat(reason.path("detail").asText()).contains("debian 12", "ubuntu 24.04");
+        assertThat(reason.path("detail").asString()).contains("debian 12", "ubuntu 24.04");
     }
 
     @Test
@@ -56,7 +56,7 @@ class LinkRefusalSlowIT {
 
         JsonNode reason = assertRefused("deployment-mode-differs");
 
-        assertThat(reason.path("detail").asText()).contains("agent", "appliance");
+        assertThat(reason.path("detail").asString()).contains("agent", "appliance");
     }
 
     @Test
@@ -66,7 +66,7 @@ class LinkRefusalSlowIT {
 
         JsonNode reason = assertRefused("has-workload");
 
-        assertThat(reason.path("detail").asText()).contains(marker.toString());
+        assertThat(reason.path("detail").asString()).contains(marker.toString());
     }
 
     @Test
@@ -76,7 +76,7 @@ class LinkRefusalSlowIT {
 
         JsonNode reason = assertRefused("follower-unreachable");
 
-        assertThat(reason.path("detail").asText()).contains(nowhere).containsIgnoringCase("refused");
+        assertThat(reason.path("detail").asString()).contains(nowhere).containsIgnoringCase("refused");
     }
 
     @Test
@@ -127,7 +127,8 @@ class LinkRefusalSlowIT {
                 .untilAsserted(() -> {
                     JsonNode preview = host.rest().post("/link/preview", Map.of("token", token));
                     assertThat(preview.path("passed").asBoolean()).isFalse();
-                    assertThat(preview.path("checks").findValuesAsText("code")).containsExactly(cause);
+                    assertThat(preview.path("checks").findValuesAsString("code"))
+                            .containsExactly(cause);
                 });
         assertThat(Site.failure(host, token, TIMEOUT)).isEqualTo(cause);
 
@@ -136,11 +137,11 @@ class LinkRefusalSlowIT {
                 TIMEOUT,
                 () -> lastRefusal(leader).equals("link.admit " + cause));
         JsonNode joining = leader.rest().get("/leader").path("joining").path(0);
-        assertThat(joining.path("status").asText()).isEqualTo("failed");
-        assertThat(joining.path("reason").path("code").asText()).isEqualTo(cause);
-        assertThat(joining.path("reason").path("fix").asText()).isNotEmpty();
+        assertThat(joining.path("status").asString()).isEqualTo("failed");
+        assertThat(joining.path("reason").path("code").asString()).isEqualTo(cause);
+        assertThat(joining.path("reason").path("fix").asString()).isNotEmpty();
         assertThat(states()).isEqualTo(before);
-        String next = leader.rest().get("/leader").path("token").path("text").asText();
+        String next = leader.rest().get("/leader").path("token").path("text").asString();
         if (System.nanoTime() - shown < Site.MIN_TOKEN_LIFETIME.toNanos()) { // otherwise the token may have expired
             assertThat(next).as("the token was not consumed").isEqualTo(token);
         }
@@ -155,10 +156,10 @@ class LinkRefusalSlowIT {
         assertThat(Site.failure(host, token, TIMEOUT)).isEqualTo(cause);
         Rest.Response lead = host.rest().send("POST", "/leader", Rest.json(Map.of()));
         assertThat(lead.refusal()).isEqualTo(cause);
-        assertThat(lead.body().path("detail").asText()).contains(detail);
-        assertThat(host.rest().get("/leader").path("cannotStart").path("code").asText())
+        assertThat(lead.body().path("detail").asString()).contains(detail);
+        assertThat(host.rest().get("/leader").path("cannotStart").path("code").asString())
                 .isEqualTo(cause);
-        assertThat(host.rest().get("/link").path("cannotLink").path("code").asText())
+        assertThat(host.rest().get("/link").path("cannotLink").path("code").asString())
                 .isEqualTo(cause);
 
         assertThat(states()).isEqualTo(before);
@@ -171,7 +172,8 @@ class LinkRefusalSlowIT {
     private static String lastRefusal(Agent agent) throws IOException {
         JsonNode lines = agent.rest().get("/audit?outcome=refused&most=1").path("items");
         JsonNode line = lines.path(0);
-        return line.at("/event/action").asText() + " " + line.at("/event/cause").asText();
+        return line.at("/event/action").asString() + " "
+                + line.at("/event/cause").asString();
     }
 
     /** An address can be changed only in the host's operating system, never through Bowline. */
@@ -181,14 +183,14 @@ class LinkRefusalSlowIT {
         Site.link(host, Site.token(leader), TIMEOUT);
         Site.awaitSame(leader, host);
         List<JsonNode> before = states();
-        String path = "/hosts/" + Site.row(leader, "host").path("id").asText();
+        String path = "/hosts/" + Site.row(leader, "host").path("id").asString();
 
         for (Agent agent : List.of(leader, host)) {
             Rest.Response response =
                     agent.rest().send("PATCH", path, Rest.json(Map.of("addresses", List.of("127.0.0.2"))));
             assertThat(response.status()).isEqualTo(409);
             assertThat(response.refusal()).isEqualTo("address-fixed");
-            assertThat(response.body().path("title").asText())
+            assertThat(response.body().path("title").asString())
                     .isEqualTo("You cannot update the IP address of a linked host");
         }
 

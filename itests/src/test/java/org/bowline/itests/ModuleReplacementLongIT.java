@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A release replaces a module on all hosts with a differently named OSGi bundle that provides the same services, and a
@@ -121,8 +121,8 @@ class ModuleReplacementLongIT {
         String[] digest = {""};
         Site.await("a release " + version + " in update:list", ROLLOUT, () -> {
             for (JsonNode release : listed()) {
-                boolean meant = release.path("version").asText().equals(version);
-                digest[0] = meant ? release.path("digest").asText() : digest[0];
+                boolean meant = release.path("version").asString().equals(version);
+                digest[0] = meant ? release.path("digest").asString() : digest[0];
             }
             return !digest[0].isEmpty();
         });

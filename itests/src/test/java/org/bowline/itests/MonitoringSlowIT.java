@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests metrics, health checks, logs, alerts and support bundles on three linked hosts. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -101,16 +101,16 @@ class MonitoringSlowIT {
             ALERTS.add(String.join(
                     " ",
                     exchange.getRequestHeaders().getFirst("Authorization"),
-                    message.path("host").asText(),
-                    alert.path("kind").asText(),
-                    alert.path("status").asText()));
+                    message.path("host").asString(),
+                    alert.path("kind").asString(),
+                    alert.path("status").asString()));
         }
         exchange.sendResponseHeaders(204, -1);
         exchange.close();
     }
 
     private static String scrape(Agent agent) throws IOException {
-        return agent.rest().get("/metrics").asText();
+        return agent.rest().get("/metrics").asString();
     }
 
     private static double metric(Agent agent, String series) throws IOException {
@@ -186,14 +186,14 @@ class MonitoringSlowIT {
         Shell.Outcome shown = Shell.run(beta, "", "diag:health", "--tags", "storage");
 
         assertThat(storage.status()).isEqualTo(503);
-        assertThat(storage.body().findValuesAsText("name"))
+        assertThat(storage.body().findValuesAsString("name"))
                 .containsExactly("audit-log", "damaged-files", "group-state", "store-space");
         assertThat(shown.exitCode()).isEqualTo(9);
         assertThat(shown.output()).contains("name.damaged");
         assertThat(metric(beta, "bowline_health_check_ok{check=\"damaged-files\"}"))
                 .isZero();
         assertThat(Files.readString(DOCS.resolve("monitoring.md")))
-                .contains(beta.rest().get("/health/checks?tags=-storage").findValuesAsText("name").stream()
+                .contains(beta.rest().get("/health/checks?tags=-storage").findValuesAsString("name").stream()
                         .map(name -> "| `" + name + "` |")
                         .toList());
         Files.delete(damaged);
@@ -209,7 +209,7 @@ class MonitoringSlowIT {
     @Test
     @Order(3)
     void theLeaderShowsTheLogOfAFollowerWithoutItsSetupCode() throws Exception {
-        String ofBeta = "/logs/" + Site.row(leader, "beta").path("id").asText() + "?lines=1000";
+        String ofBeta = "/logs/" + Site.row(leader, "beta").path("id").asString() + "?lines=1000";
 
         Shell.Outcome shown = Shell.run(leader, "", "diag:logs", "beta", "-n", "1000");
 
@@ -236,7 +236,7 @@ class MonitoringSlowIT {
         assertThat(leader.rest()
                         .post("/alerts/test", Map.of())
                         .at("/items/0/problem")
-                        .asText())
+                        .asString())
                 .contains("SSLHandshakeException");
         leader.rest()
                 .change("/config/bowline.certificates", "*", Map.of("values", Map.of("pem", List.of(certificate))));
@@ -245,7 +245,7 @@ class MonitoringSlowIT {
         assertThat(leader.rest()
                         .post("/alerts/test", Map.of())
                         .at("/items/0/problem")
-                        .asText())
+                        .asString())
                 .contains("matching localhost");
         setAlerts(Map.of("webhook", List.of(url)));
 
@@ -260,7 +260,7 @@ class MonitoringSlowIT {
                         .get("/config/bowline.alerts")
                         .path("revision")
                         .equals(leader.rest().get("/config/bowline.alerts").path("revision")));
-        assertThat(beta.rest().post("/alerts/test", Map.of()).findValuesAsText("delivered"))
+        assertThat(beta.rest().post("/alerts/test", Map.of()).findValuesAsString("delivered"))
                 .containsExactly("true", "true");
         assertThat(files.resolve("paged")).content().contains("\"kind\":\"test\"");
     }
@@ -325,7 +325,7 @@ class MonitoringSlowIT {
         assertThat(made.exitCode()).as("%s", made).isEqualTo(9);
         Map<String, String> texts = unzip(archive);
         assertThat(texts.get("README.txt")).contains("  gamma ").doesNotContain("  alpha ", "  beta ");
-        for (String file : leader.rest().get("/support-bundle/plan").findValuesAsText("file")) {
+        for (String file : leader.rest().get("/support-bundle/plan").findValuesAsString("file")) {
             for (String text : List.of(texts.get("alpha/" + file), texts.get("beta/" + file))) {
                 assertThat(file.endsWith(".json") ? Json.MAPPER.readTree(text).toString() : text)
                         .isNotEmpty();
@@ -344,7 +344,7 @@ class MonitoringSlowIT {
     @Order(7)
     void theLeaderAlertsAboutAnUnreachableHost() throws Exception {
         await().atMost(Site.TIMEOUT)
-                .until(() -> leader.rest().get("/audit?action=alert.send").findValuesAsText("detail").stream()
+                .until(() -> leader.rest().get("/audit?action=alert.send").findValuesAsString("detail").stream()
                         .filter(sent -> sent.contains("gamma is unreachable"))
                         .findFirst() // the newest
                         .filter(sent -> !sent.contains("Resolved: gamma is unreachable"))

@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests third-party plug-ins: building against the API, signing, deploying and removing. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -93,8 +93,9 @@ class PluginSlowIT {
 
         JsonNode release = a.rest().get("/updates").at("/releases/0");
         assertThat(release.path("sequence").asInt()).isEqualTo(5);
-        assertThat(release.path("version").asText()).matches("1\\.0\\.0\\.\\d{14}");
-        assertThat(site.versionMismatch(NAME, release.path("version").asText())).isEmpty();
+        assertThat(release.path("version").asString()).matches("1\\.0\\.0\\.\\d{14}");
+        assertThat(site.versionMismatch(NAME, release.path("version").asString()))
+                .isEmpty();
         awaitHello(a, "beta");
         awaitHello(b, "alpha");
         assertItsHealthCheckCounts();
@@ -102,18 +103,18 @@ class PluginSlowIT {
 
     /** The plug-in registers a Felix health check that depends on a built-in health check. */
     private static void assertItsHealthCheckCounts() throws Exception {
-        assertThat(b.rest().get("/health/checks?tags=example").findValuesAsText("name"))
+        assertThat(b.rest().get("/health/checks?tags=example").findValuesAsString("name"))
                 .containsExactly("hello");
 
         Path damaged = Files.writeString(b.base().resolve("data/identity/name.damaged"), "");
 
         await().atMost(Site.TIMEOUT)
                 .untilAsserted(() -> assertThat(
-                                Site.row(a, "beta").at("/health/reason").asText())
+                                Site.row(a, "beta").at("/health/reason").asString())
                         .contains("hello: The greeting may be damaged"));
         Files.delete(damaged);
         await().atMost(Site.TIMEOUT)
-                .until(() -> Site.row(a, "beta").at("/health/state").asText().equals("healthy"));
+                .until(() -> Site.row(a, "beta").at("/health/state").asString().equals("healthy"));
     }
 
     @Test
@@ -126,7 +127,7 @@ class PluginSlowIT {
                 .split(" "));
 
         await().atMost(Site.TIMEOUT)
-                .untilAsserted(() -> assertThat(ClusterCalls.current(b).findValuesAsText("greeting"))
+                .untilAsserted(() -> assertThat(ClusterCalls.current(b).findValuesAsString("greeting"))
                         .containsExactlyInAnyOrder("hello from alpha", "hello from beta"));
         run("cluster:delete --wait 60 -y".split(" "));
         ClusterCalls.awaitDeleted(b);
@@ -164,7 +165,7 @@ class PluginSlowIT {
         assertThat(Rollouts.versions(a, NAME)).isEmpty();
         assertThat(Rollouts.versions(b, NAME)).isEmpty();
         assertThat(hello(a, "beta").refusal()).isEqualTo("not-found");
-        assertThat(a.rest().get("/health/checks?tags=*").findValuesAsText("name"))
+        assertThat(a.rest().get("/health/checks?tags=*").findValuesAsString("name"))
                 .doesNotContain("hello");
     }
 
@@ -256,14 +257,14 @@ class PluginSlowIT {
             Rest anonymous = new Rest(agent.url(), "");
             await().atMost(Site.TIMEOUT)
                     .until(() -> anonymous.get("/health").path("outage").asBoolean());
-            assertThat(agent.rest().get("/site-problems").findValuesAsText("subject"))
+            assertThat(agent.rest().get("/site-problems").findValuesAsString("subject"))
                     .containsExactly("motto/main");
             assertThat(agent.rest()
                             .send("GET", "/health/checks?tags=site", BodyPublishers.noBody())
                             .status())
                     .isEqualTo(503);
         }
-        assertThat(Site.row(a, "alpha").at("/health/state").asText()).isEqualTo("healthy");
+        assertThat(Site.row(a, "alpha").at("/health/state").asString()).isEqualTo("healthy");
         Path archive = files.resolve("support.zip");
         run("diag:support", "-y", "-o", archive.toString());
         try (ZipFile zip = new ZipFile(archive.toFile())) {
@@ -300,13 +301,13 @@ class PluginSlowIT {
     }
 
     private static List<String> drivers(Agent agent) throws IOException {
-        return agent.rest().get("/cluster").path("providers").findValuesAsText("driver");
+        return agent.rest().get("/cluster").path("providers").findValuesAsString("driver");
     }
 
     /** Retries, because the plug-in makes only one short connection attempt per call. */
     private static void awaitHello(Agent agent, String host) {
         await().atMost(Site.TIMEOUT)
-                .until(() -> hello(agent, host).body().path("text").asText().equals("hello from " + host));
+                .until(() -> hello(agent, host).body().path("text").asString().equals("hello from " + host));
     }
 
     private static Rest.Response hello(Agent agent, String host) throws IOException {

@@ -2,8 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tests the registry on a follower. The first tests follow the read-only parts of the OCI Distribution Specification
@@ -73,7 +73,7 @@ class RegistrySlowIT {
         signature = images.list("", images.attachment("application/x.signature", manifest));
         images.list("", images.attachment("application/x.sbom", manifest));
         archive = upload("images.tar", images.tar());
-        address = follower.rest().get("/registry").path("address").asText();
+        address = follower.rest().get("/registry").path("address").asString();
     }
 
     /** Returns once the upload is in the follower's catalog. */
@@ -81,7 +81,7 @@ class RegistrySlowIT {
         String digest = leader.rest()
                 .upload(Files.write(files.resolve(name), bytes), name)
                 .path("digest")
-                .asText();
+                .asString();
         Site.await(
                 name + " is listed",
                 Site.TIMEOUT,
@@ -115,7 +115,7 @@ class RegistrySlowIT {
     private static void assertError(String method, String path, int status, String code) throws Exception {
         HttpResponse<byte[]> response = send(method, path);
         assertThat(response.statusCode()).as(path).isEqualTo(status);
-        assertThat(Json.MAPPER.readTree(response.body()).at("/errors/0/code").asText())
+        assertThat(Json.MAPPER.readTree(response.body()).at("/errors/0/code").asString())
                 .isEqualTo(code);
     }
 
@@ -179,19 +179,19 @@ class RegistrySlowIT {
     @Test
     void theCatalogListsTheRepositories() throws Exception {
         assertThat(json("/v2/_catalog").path("repositories"))
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .contains("docker.io/library/web", "hub_5000/db", "quay.io/team/app");
     }
 
     @Test
     void referrersAreListedAndFiltered() throws Exception {
-        assertThat(json(APP + "/manifests/" + signature).at("/subject/digest").asText())
+        assertThat(json(APP + "/manifests/" + signature).at("/subject/digest").asString())
                 .isEqualTo(image);
         String filtered = APP + "/referrers/" + image + "?artifactType=application/x.signature";
 
         assertThat(json(APP + "/referrers/" + image).path("manifests")).hasSize(2);
         assertThat(json(APP + "/referrers/" + UNKNOWN).path("manifests")).isEmpty();
-        assertThat(json(filtered).findValuesAsText("digest")).containsExactly(signature);
+        assertThat(json(filtered).findValuesAsString("digest")).containsExactly(signature);
         assertThat(header(send("GET", filtered), "OCI-Filters-Applied")).isEqualTo("artifactType");
         assertThat(header(send("GET", filtered), "Content-Type")).isEqualTo(TestImages.INDEX);
     }
@@ -227,7 +227,7 @@ class RegistrySlowIT {
                 () -> leader.rest()
                         .get("/config/bowline.transfer")
                         .path("hosts")
-                        .findValuesAsText("state")
+                        .findValuesAsString("state")
                         .equals(List.of("applied", "applied")));
 
         String digest = upload("next.tar", next.tar());
@@ -322,7 +322,7 @@ class RegistrySlowIT {
         assertThat(follower.rest()
                         .get("/images/" + archive)
                         .at("/items/0/image/digest")
-                        .asText())
+                        .asString())
                 .isEqualTo(image);
         assertThat(Shell.run(follower, "", "content:list").output()).contains("quay.io/team/app:b +4");
         assertThat(Shell.run(follower, "", "content:status", "images.tar").output())

@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs every command against two agents through {@code bowline --host}, from a directory that contains only the client.
@@ -61,7 +61,7 @@ class RemoteShellSlowIT {
         laptop.run(0, beta.token(), "login", "beta", beta.url());
 
         assertThat(told)
-                .contains(alpha.rest().get("/certificate").path("sha256").asText());
+                .contains(alpha.rest().get("/certificate").path("sha256").asString());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(saved("alpha"))))
                 .isEqualTo("rw-------");
     }
@@ -69,13 +69,13 @@ class RemoteShellSlowIT {
     @Test
     @Order(2)
     void hostsAreLinked() throws Exception {
-        String token = laptop.json(0, "alpha", "link:token").path("text").asText();
+        String token = laptop.json(0, "alpha", "link:token").path("text").asString();
         laptop.json(0, "alpha", "link:stop --dry-run");
 
         laptop.run(6, "no token", "--host", "beta", "link:join", "-y");
         laptop.run(0, token, "--host", "beta", "link:join", "-y");
 
-        assertThat(laptop.json(0, "beta", "host:list").findValuesAsText("name"))
+        assertThat(laptop.json(0, "beta", "host:list").findValuesAsString("name"))
                 .containsExactlyInAnyOrder("alpha", "beta");
         assertThat(laptop.json(0, "beta", "link:status").at("/link/follower").asBoolean())
                 .isTrue();
@@ -118,13 +118,13 @@ class RemoteShellSlowIT {
         laptop.json(0, "alpha", "setting:set bowline.tags tags=north -y");
         laptop.json(0, "alpha", "setting:set bowline.tags tags=south -y");
         assertThat(items("alpha", "setting:get").findValues("tags").toString()).contains("south");
-        String change = items("alpha", "setting:get --history").at("/0/id").asText();
+        String change = items("alpha", "setting:get --history").at("/0/id").asString();
 
         laptop.json(0, "alpha", "setting:revert " + change + " -y --wait 300");
 
         assertThat(laptop.json(0, "alpha", "setting:get bowline.tags")
                         .at("/values/tags/0")
-                        .asText())
+                        .asString())
                 .isEqualTo("north");
         sameAsRest("site:certificate", "/certificate");
     }
@@ -139,11 +139,11 @@ class RemoteShellSlowIT {
 
         assertThat(items("alpha", "user:sessions")).hasSize(1);
         laptop.on(0, "alpha", "user:remove", "bob", "-y");
-        assertThat(sameAsRest("user:list", "/users").findValuesAsText("name")).containsExactly("ann");
+        assertThat(sameAsRest("user:list", "/users").findValuesAsString("name")).containsExactly("ann");
         String viewer = laptop.json(0, "alpha", "api-token:create look --role viewer")
                 .path("token")
-                .asText();
-        assertThat(sameAsRest("api-token:list", "/tokens").findValuesAsText("name"))
+                .asString();
+        assertThat(sameAsRest("api-token:list", "/tokens").findValuesAsString("name"))
                 .contains("look");
         assertThatAViewerCanOnlyRead(viewer);
     }
@@ -176,10 +176,10 @@ class RemoteShellSlowIT {
 
         laptop.json(0, "alpha", "cluster:create tour --provider web.tar --control-plane alpha --worker beta -y");
 
-        assertThat(laptop.json(0, "alpha", "cluster:status").findValuesAsText("page"))
+        assertThat(laptop.json(0, "alpha", "cluster:status").findValuesAsString("page"))
                 .containsExactlyInAnyOrder("http://127.0.19.1:8080/", "http://127.0.19.2:8080/");
         laptop.json(
-                0, "alpha", "op:status " + items("alpha", "op:list").at("/0/id").asText());
+                0, "alpha", "op:status " + items("alpha", "op:list").at("/0/id").asString());
         laptop.json(0, "alpha", "cluster:restart beta --dry-run");
         laptop.json(0, "alpha", "cluster:remove beta --dry-run");
         laptop.json(5, "alpha", "cluster:add --worker beta -y");
@@ -194,7 +194,7 @@ class RemoteShellSlowIT {
         for (String command : List.of("backup:etcd", "cluster:check", "ingress:status")) {
             assertThat(laptop.on(5, "alpha", command).errors()).contains("no Kubernetes cluster");
         }
-        await().untilAsserted(() -> assertThat(beta.rest().get("/site-status").findValuesAsText("label"))
+        await().untilAsserted(() -> assertThat(beta.rest().get("/site-status").findValuesAsString("label"))
                 .containsExactly("Not installed", "Healthy", "Running", "Not in use", "Not scheduled"));
         sameAsRest("site:status", "/site-status");
         assertThat(laptop.on(0, "beta", "status").output()).startsWith("The site is healthy.");
@@ -209,12 +209,13 @@ class RemoteShellSlowIT {
 
     private void checkTrustInASignedProvider() throws Exception {
         laptop.install("system/com/fasterxml/jackson/core");
+        laptop.install("system/tools/jackson/core");
         laptop.run(0, "", "keygen", "acme");
         laptop.run(0, "", "sign", "--key", "acme.key", "web.tar");
         String digest = alpha.rest()
                 .upload(files.resolve("web.tar"), "web.tar")
                 .path("digest")
-                .asText();
+                .asString();
         laptop.json(0, "alpha", "content:status --wait 300");
         assertThat(laptop.on(5, "alpha", "cluster:upgrade", "web.tar", "-y").errors())
                 .contains("revision 1", "revision 2");
@@ -275,7 +276,7 @@ class RemoteShellSlowIT {
         laptop.save("alpha.backup", "alpha", "backup:create --this-host");
         assertThat(laptop.json(0, "alpha", "backup:restore --this-host @alpha.backup --dry-run")
                         .path("title")
-                        .asText())
+                        .asString())
                 .isEqualTo("Restore alpha on this host");
     }
 
@@ -289,7 +290,7 @@ class RemoteShellSlowIT {
 
         laptop.on(0, "alpha", deploy);
 
-        assertThat(laptop.json(0, "alpha", "update:status").at("/rollout/state").asText())
+        assertThat(laptop.json(0, "alpha", "update:status").at("/rollout/state").asString())
                 .isEqualTo("done");
         assertThat(items("alpha", "update:list")).hasSize(1);
         assertThat(items("alpha", "update:status --history")).hasSize(1);
@@ -339,7 +340,7 @@ class RemoteShellSlowIT {
 
         laptop.on(0, "alpha", "update:freeze", attack);
 
-        assertThat(alpha.rest().get("/updates").at("/frozen/reason").asText()).isEqualTo(attack);
+        assertThat(alpha.rest().get("/updates").at("/frozen/reason").asString()).isEqualTo(attack);
         laptop.on(0, "alpha", "update:freeze", "//", "\necho c > " + written + " #");
         assertThat(written).doesNotExist();
     }

@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Uses shell commands to freeze, pause and resume rollouts in a group with three leaders. One leader is lost along the
@@ -101,7 +101,7 @@ class RolloutLongIT {
         Site.await(
                 "delta is updated",
                 ROLLOUT,
-                () -> rollout(b).path("title").asText().equals("bowline 0.1.2")
+                () -> rollout(b).path("title").asString().equals("bowline 0.1.2")
                         && state(b, "delta").equals("done"));
         a.kill();
 
@@ -178,18 +178,21 @@ class RolloutLongIT {
     }
 
     private static List<String> states(Agent seenBy) throws IOException {
-        return lanes(seenBy).map(lane -> lane.path("state").asText()).toList();
+        return lanes(seenBy).map(lane -> lane.path("state").asString()).toList();
     }
 
     private static String state(Agent seenBy, String host) throws IOException {
         return lanes(seenBy)
-                .filter(lane -> lane.path("name").asText().equals(host))
-                .map(lane -> lane.path("state").asText())
+                .filter(lane -> lane.path("name").asString().equals(host))
+                .map(lane -> lane.path("state").asString())
                 .findAny()
                 .orElse("");
     }
 
     private static String reasons(Agent seenBy) throws IOException {
-        return lanes(seenBy).map(lane -> lane.path("reason").asText()).toList().toString();
+        return lanes(seenBy)
+                .map(lane -> lane.path("reason").asString())
+                .toList()
+                .toString();
     }
 }

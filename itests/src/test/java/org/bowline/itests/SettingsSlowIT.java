@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests group and per-host settings on packaged agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -81,7 +81,9 @@ class SettingsSlowIT {
 
         String token = Site.token(a);
         JsonNode preview = b.rest().post("/link/preview", Map.of("token", token));
-        assertThat(preview.path("givesWay")).extracting(JsonNode::asText).containsExactly("Time servers: 198.51.100.1");
+        assertThat(preview.path("givesWay"))
+                .extracting(JsonNode::asString)
+                .containsExactly("Time servers: 198.51.100.1");
         Site.link(b, token, TIMEOUT);
         Site.link(c, Site.token(a), TIMEOUT);
 
@@ -99,7 +101,7 @@ class SettingsSlowIT {
         Site.await("the plan warns that alpha will not apply the setting", TIMEOUT, () -> {
             JsonNode plan = set(a, NTP + "?dryRun=true", "*", "servers", List.of("192.0.2.1"))
                     .body();
-            return plan.at("/warnings/0").asText().matches(".* applied on alpha\\. .*bowline manage-host.*");
+            return plan.at("/warnings/0").asString().matches(".* applied on alpha\\. .*bowline manage-host.*");
         });
 
         Rest.Response changed = set(a, NTP, "\"0\"", "servers", List.of("192.0.2.1", "192.0.2.2"));
@@ -122,7 +124,7 @@ class SettingsSlowIT {
     private static String states(Agent agent, String path) throws IOException {
         List<String> states = new ArrayList<>();
         for (JsonNode host : agent.rest().get(path).path("hosts")) {
-            states.add(host.path("name").asText() + " " + host.path("state").asText());
+            states.add(host.path("name").asString() + " " + host.path("state").asString());
         }
         Collections.sort(states);
         return String.join(", ", states);
@@ -135,12 +137,12 @@ class SettingsSlowIT {
         Rest.Response stale = set(a, NTP, "\"0\"", "servers", "203.0.113.1");
 
         assertThat(follower.refusal()).isEqualTo("use-the-leader");
-        assertThat(follower.body().path("detail").asText())
+        assertThat(follower.body().path("detail").asString())
                 .contains("" + a.files().ui());
         assertThat(stale.status()).isEqualTo(412);
         assertThat(stale.refusal()).isEqualTo("stale-revision");
-        assertThat(stale.body().at("/current/values/servers/0").asText()).isEqualTo("192.0.2.1");
-        assertThat(stale.body().at("/wanted/servers/0").asText()).isEqualTo("203.0.113.1");
+        assertThat(stale.body().at("/current/values/servers/0").asString()).isEqualTo("192.0.2.1");
+        assertThat(stale.body().at("/wanted/servers/0").asString()).isEqualTo("203.0.113.1");
         assertThat(c.rest().get(NTP).at("/values/servers")).hasSize(2);
     }
 
@@ -166,15 +168,15 @@ class SettingsSlowIT {
         assertThat(set(b, HOST, "\"0\"", "name", "gate-7").status()).isEqualTo(200);
 
         Site.await("both hosts show the new name", TIMEOUT, () -> hasRow(a, "gate-7") && hasRow(b, "gate-7"));
-        assertThat(a.rest().get(HOST).at("/values/name/0").asText()).isEqualTo("alpha");
-        assertThat(b.rest().get(HOST).at("/hosts/0/state").asText()).isEqualTo("applied");
+        assertThat(a.rest().get(HOST).at("/values/name/0").asString()).isEqualTo("alpha");
+        assertThat(b.rest().get(HOST).at("/hosts/0/state").asString()).isEqualTo("applied");
         assertThat(journal(b)).first().isEqualTo("bowline.host on gate-7");
         assertThat(journal(a)).containsExactly("bowline.ntp on alpha", "bowline.ntp on alpha");
     }
 
     private static boolean hasRow(Agent agent, String name) throws IOException {
         for (JsonNode row : agent.rest().get("/hosts").path("items")) {
-            if (row.path("name").asText().equals(name)) {
+            if (row.path("name").asString().equals(name)) {
                 return true;
             }
         }
@@ -183,8 +185,8 @@ class SettingsSlowIT {
 
     private static List<String> journal(Agent agent) throws IOException {
         return agent.rest().get("/config/journal").path("items").findParents("pid").stream()
-                .map(line -> line.path("pid").asText() + " on "
-                        + line.path("hostName").asText())
+                .map(line -> line.path("pid").asString() + " on "
+                        + line.path("hostName").asString())
                 .toList();
     }
 
@@ -203,7 +205,7 @@ class SettingsSlowIT {
         Shell.Outcome back = Shell.run(a, "", "setting:revert", "3", "-y");
 
         assertThat(back.exitCode()).as(back.errors()).isZero();
-        assertThat(a.rest().get(log).at("/values/level/0").asText()).isEqualTo("info");
+        assertThat(a.rest().get(log).at("/values/level/0").asString()).isEqualTo("info");
         assertThat(Shell.run(b, "", "setting:set", "bowline.log", "level=warn", "-y"))
                 .extracting(Shell.Outcome::exitCode)
                 .isEqualTo(5);
@@ -225,7 +227,7 @@ class SettingsSlowIT {
     }
 
     private static String banner(Agent agent) throws IOException {
-        return agent.rest().get("/setup").path("banner").asText();
+        return agent.rest().get("/setup").path("banner").asString();
     }
 
     @Test
@@ -235,7 +237,7 @@ class SettingsSlowIT {
         assertThat(off.exitCode()).isEqualTo(5);
         assertThat(off.output()).contains("the only leader");
         assertThat(off.errors()).contains("system.apply is off on alpha", "bowline manage-host");
-        assertThat(reboot(c, "gamma").body().path("detail").asText()).contains("does not exist", "systemd-run");
+        assertThat(reboot(c, "gamma").body().path("detail").asString()).contains("does not exist", "systemd-run");
 
         FakeSystemd systemd = new FakeSystemd(systems.resolve("gamma"));
         systemd.refuse("Access denied");
@@ -295,11 +297,11 @@ class SettingsSlowIT {
         FakeSystemd last = new FakeSystemd(systems.resolve("gamma"));
 
         JsonNode plan = c.rest().post("/site/poweroff?dryRun=true", Map.of());
-        assertThat(plan.findValuesAsText("subject")).containsExactly("alpha", "beta", "gamma");
-        assertThat(plan.findValuesAsText("what"))
+        assertThat(plan.findValuesAsString("subject")).containsExactly("alpha", "beta", "gamma");
+        assertThat(plan.findValuesAsString("what"))
                 .map(what -> what.replace("stops its cluster role and ", ""))
                 .containsExactly("stays on", "powers off", "powers off");
-        assertThat(plan.at("/changes/0/note").asText()).contains("bowline manage-host");
+        assertThat(plan.at("/changes/0/note").asString()).contains("bowline manage-host");
         assertThat(c.rest()
                         .send("POST", "/site/poweroff", Rest.json(Map.of("confirm", "gamma")))
                         .refusal())
@@ -326,7 +328,7 @@ class SettingsSlowIT {
     }
 
     private static List<String> nodeStates() throws IOException {
-        return ClusterCalls.current(a).path("nodes").findValuesAsText("state");
+        return ClusterCalls.current(a).path("nodes").findValuesAsString("state");
     }
 
     @Test
@@ -358,6 +360,6 @@ class SettingsSlowIT {
         Site.await(
                 "the time sources " + List.of(kinds),
                 TIMEOUT,
-                () -> a.rest().get("/time").findValuesAsText("kind").equals(List.of(kinds)));
+                () -> a.rest().get("/time").findValuesAsString("kind").equals(List.of(kinds)));
     }
 }

@@ -2,8 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Applies site packages without Kubernetes to two hosts. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -125,13 +125,13 @@ class SiteSlowIT {
     @Order(3)
     void aDeployerCannotApplyAPackageThatChangesASetting() throws Exception {
         JsonNode token = leader.rest().post("/tokens", Map.of("name", "ci", "role", "deployer"));
-        Rest deployer = new Rest(leader.url(), token.path("token").asText());
+        Rest deployer = new Rest(leader.url(), token.path("token").asString());
         Map<String, ?> request = Map.of("source", "ferry:1", "variables", Map.of("server", "192.0.2.8"));
 
         assertThat(deployer.send("POST", "/site/apply?accept=unsigned", Rest.json(request))
                         .status())
                 .isEqualTo(403);
-        assertThat(leader.rest().get("/site/apply").at("/variables/server").asText())
+        assertThat(leader.rest().get("/site/apply").at("/variables/server").asString())
                 .isEqualTo("192.0.2.7");
     }
 
@@ -159,7 +159,7 @@ class SiteSlowIT {
     @Test
     @Order(5)
     void theOperationIsUnavailableAndNotUnknownWhileItsModuleIsStopped() throws Exception {
-        String id = leader.rest().get("/site/apply").at("/last/operation").asText();
+        String id = leader.rest().get("/site/apply").at("/last/operation").asString();
         String path = "/operations/" + id;
 
         run(0, "", "bundle:stop org.bowline.site");
@@ -210,10 +210,10 @@ class SiteSlowIT {
 
         Map<String, Set<String>> actual = new TreeMap<>();
         for (JsonNode setting : leader.rest().get("/config").path("items")) {
-            if (setting.path("scope").asText().equals("site")) {
+            if (setting.path("scope").asString().equals("site")) {
                 actual.put(
-                        setting.path("pid").asText(),
-                        new TreeSet<>(setting.path("fields").findValuesAsText("id")));
+                        setting.path("pid").asString(),
+                        new TreeSet<>(setting.path("fields").findValuesAsString("id")));
             }
         }
         Map<String, Set<String>> described = new TreeMap<>(Map.of("bowline.backup", fields(schema.path("backup"))));

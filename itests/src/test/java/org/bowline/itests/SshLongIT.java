@@ -2,8 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tests a group in which one host prefers SSH, one offers both transports and one offers only TLS. The tests run in
@@ -73,13 +73,13 @@ class SshLongIT {
         prefer(b, "ssh");
         b.stop();
         b.start().awaitReady();
-        assertThat(b.rest().get("/link/transport").path("preferred").asText()).isEqualTo("ssh");
+        assertThat(b.rest().get("/link/transport").path("preferred").asString()).isEqualTo("ssh");
 
         Rest.Response refused = c.rest().send("PUT", "/link/transport", Rest.json(Map.of("preferred", "ssh")));
 
         assertThat(refused.refusal()).isEqualTo("setting-in-file");
-        assertThat(refused.body().path("fix").asText()).contains("etc/bowline.yaml");
-        assertThat(c.rest().get("/link/transport").path("preferred").asText()).isEqualTo("tls");
+        assertThat(refused.body().path("fix").asString()).contains("etc/bowline.yaml");
+        assertThat(c.rest().get("/link/transport").path("preferred").asString()).isEqualTo("tls");
         assertThat(audited(b)).contains("transport.prefer done");
         assertThat(audited(c)).contains("transport.prefer refused");
     }
@@ -189,7 +189,7 @@ class SshLongIT {
     private static void prefer(Agent agent, String transport) throws IOException {
         Rest.Response response = agent.rest().send("PUT", "/link/transport", Rest.json(Map.of("preferred", transport)));
         assertThat(response.status()).as(response.body().toString()).isEqualTo(200);
-        assertThat(response.body().path("preferred").asText()).isEqualTo(transport);
+        assertThat(response.body().path("preferred").asString()).isEqualTo(transport);
     }
 
     /** The transports that an agent is currently using for its channels to another host. */
@@ -200,8 +200,8 @@ class SshLongIT {
     private static Set<String> transportsTo(Agent agent, String other) throws IOException {
         Set<String> over = new TreeSet<>();
         for (JsonNode host : agent.rest().get("/link/transport").path("hosts")) {
-            if (host.path("host").asText().equals(other)) {
-                host.path("transports").forEach(each -> over.add(each.asText()));
+            if (host.path("host").asString().equals(other)) {
+                host.path("transports").forEach(each -> over.add(each.asString()));
             }
         }
         return over;
@@ -225,7 +225,7 @@ class SshLongIT {
     }
 
     private static String id(Agent agent) throws IOException {
-        return Site.row(agent, agent.name()).path("id").asText();
+        return Site.row(agent, agent.name()).path("id").asString();
     }
 
     private static void awaitSynced(Agent... agents) throws IOException {
@@ -237,8 +237,8 @@ class SshLongIT {
     private static Set<String> audited(Agent agent) throws IOException {
         Set<String> actions = new TreeSet<>();
         for (JsonNode line : agent.rest().get("/audit").path("items")) {
-            actions.add(line.at("/event/action").asText() + " "
-                    + line.at("/event/outcome").asText());
+            actions.add(line.at("/event/action").asString() + " "
+                    + line.at("/event/outcome").asString());
         }
         return actions;
     }
@@ -255,7 +255,7 @@ class SshLongIT {
     private static String upload(String name, int size) throws IOException {
         Path file = random(name, size);
         try {
-            return a.rest().upload(file, name).path("digest").asText();
+            return a.rest().upload(file, name).path("digest").asString();
         } finally {
             Files.delete(file);
         }

@@ -29,7 +29,7 @@ class StockKarafSlowIT {
             String digest = leader.rest()
                     .upload(Files.writeString(karaf.resolve("note"), "hello"), "note")
                     .path("digest")
-                    .asText();
+                    .asString();
 
             Shell.Outcome joined = Shell.run(guest, Site.token(leader), "link:join", "-y");
 
@@ -41,7 +41,7 @@ class StockKarafSlowIT {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(leader.rest().get("/hosts").findValues("health"))
                             .hasSize(2)
-                            .allMatch(health -> health.path("state").asText().equals("healthy")));
+                            .allMatch(health -> health.path("state").asString().equals("healthy")));
             assertThat(karaf.resolve("bowline/data/identity/host.key")).exists();
             assertThat(karaf.resolve("console.log")).content().doesNotContain("Exception");
             assertThat(Shell.run(guest, "", "update:status").errors())

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /** A group without a cluster loses its leader, which comes back after a takeover. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -81,7 +81,7 @@ class TakeoverSlowIT {
         JsonNode before = Site.state(b);
 
         JsonNode plan = b.rest().post("/leader/takeover?dryRun=true", Map.of());
-        assertThat(plan.path("changes").path(0).path("what").asText()).contains("generation 2");
+        assertThat(plan.path("changes").path(0).path("what").asString()).contains("generation 2");
         assertThat(plan.path("refused").isNull()).isTrue();
         assertThat(Site.state(b)).isEqualTo(before);
 
@@ -134,7 +134,7 @@ class TakeoverSlowIT {
     @Test
     @Order(5)
     void aForgottenHostBecomesStandaloneWhenItReturns() throws Exception {
-        String path = "/hosts/" + Site.row(b, "gamma").path("id").asText() + "?forget=true";
+        String path = "/hosts/" + Site.row(b, "gamma").path("id").asString() + "?forget=true";
         assertThat(refusal("DELETE", b, path)).isEqualTo("host-reachable");
         c.kill();
         Site.await("gamma unreachable", TIMEOUT, () -> health(b, "gamma").equals("unreachable"));
@@ -160,7 +160,7 @@ class TakeoverSlowIT {
         c.start().awaitReady();
         Site.awaitHosts(c, 1, row -> row.path("self").asBoolean(), "gamma is standalone", TIMEOUT);
         Site.await("the old row unreachable", TIMEOUT, () -> health(b, "gamma").equals("unreachable"));
-        String old = Site.row(b, "gamma").path("id").asText();
+        String old = Site.row(b, "gamma").path("id").asString();
 
         Site.link(c, Site.token(b), TIMEOUT);
         b.rest().delete("/hosts/" + old + "?forget=true");
@@ -195,14 +195,14 @@ class TakeoverSlowIT {
                     merged[0] = b.rest().get("/audit?host=all&most=500");
                     return merged[0].path("missing").isEmpty();
                 });
-        assertThat(merged[0].path("items").findValuesAsText("host").stream().distinct())
+        assertThat(merged[0].path("items").findValuesAsString("host").stream().distinct())
                 .contains(
-                        Site.row(b, "alpha").path("id").asText(),
-                        Site.row(b, "beta").path("id").asText());
+                        Site.row(b, "alpha").path("id").asString(),
+                        Site.row(b, "beta").path("id").asString());
         for (Agent agent : List.of(a, b)) {
             assertThat(agent.rest().get("/audit/verify").path("faults")).isEmpty();
         }
-        String alpha = Site.row(b, "alpha").path("id").asText();
+        String alpha = Site.row(b, "alpha").path("id").asString();
         assertThat(b.rest().get("/audit/verify?host=" + alpha).path("faults")).isEmpty();
     }
 
@@ -218,7 +218,7 @@ class TakeoverSlowIT {
     private static List<String> auditedActions(Agent agent) throws IOException {
         List<String> actions = new ArrayList<>();
         for (JsonNode line : agent.rest().get("/audit?most=500").path("items")) {
-            actions.add(line.path("event").path("action").asText());
+            actions.add(line.path("event").path("action").asString());
         }
         return actions;
     }
@@ -230,17 +230,17 @@ class TakeoverSlowIT {
     }
 
     private static List<String> names(Agent agent) throws IOException {
-        return agent.rest().get("/content").path("items").findValuesAsText("name");
+        return agent.rest().get("/content").path("items").findValuesAsString("name");
     }
 
     private static String health(Agent reader, String name) throws IOException {
-        return Site.row(reader, name).path("health").path("state").asText();
+        return Site.row(reader, name).path("health").path("state").asString();
     }
 
     private static String leader(Agent reader) throws IOException {
         for (JsonNode row : reader.rest().get("/hosts").path("items")) {
             if (row.path("leader").asBoolean()) {
-                return row.path("name").asText();
+                return row.path("name").asString();
             }
         }
         return "";

@@ -50,14 +50,14 @@ class TokenExpirySlowIT {
     }
 
     private static String shown(Agent leader) throws java.io.IOException {
-        return leader.rest().get("/leader").path("token").path("text").asText();
+        return leader.rest().get("/leader").path("token").path("text").asString();
     }
 
     private static String clockText(Agent leader, Agent follower) throws java.io.IOException {
-        return Site.row(leader, follower.name()).path("clock").path("text").asText();
+        return Site.row(leader, follower.name()).path("clock").path("text").asString();
     }
 
     private static Instant clockOf(Agent agent) throws java.io.IOException {
-        return Instant.parse(Site.row(agent, agent.name()).path("lastContact").asText());
+        return Instant.parse(Site.row(agent, agent.name()).path("lastContact").asString());
     }
 }

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests unlinking from either side, in every state. Each test begins and ends with two linked hosts. */
 class UnlinkSlowIT {
@@ -37,8 +37,8 @@ class UnlinkSlowIT {
         site = TestAgents.started("unlink", "alpha", "beta");
         leader = site.agent("alpha");
         follower = site.agent("beta");
-        leaderId = Site.row(leader, "alpha").path("id").asText();
-        followerId = Site.row(follower, "beta").path("id").asText();
+        leaderId = Site.row(leader, "alpha").path("id").asString();
+        followerId = Site.row(follower, "beta").path("id").asString();
         Site.token(leader);
         leader.rest().send("PUT", "/uploads/kept.bin", BodyPublishers.ofString("kept"));
     }
@@ -125,7 +125,7 @@ class UnlinkSlowIT {
     }
 
     private static List<String> content(Agent agent) throws IOException {
-        return agent.rest().get("/content").path("items").findValuesAsText("name");
+        return agent.rest().get("/content").path("items").findValuesAsString("name");
     }
 
     /**

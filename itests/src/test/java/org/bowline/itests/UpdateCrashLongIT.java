@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Simulates power cuts and lost disks during a rollout. Afterwards every host must be linked, Synced and on the group's
@@ -97,7 +97,7 @@ class UpdateCrashLongIT {
         second.kill();
         String id = order();
         JsonNode rollout = Rollouts.done(rollouts.ended(id));
-        assertThat(rollout.path("lanes").findValuesAsText("state")).containsExactly("done", "away", "done");
+        assertThat(rollout.path("lanes").findValuesAsString("state")).containsExactly("done", "away", "done");
         lose(second, "data/update");
         canary.kill();
         lose(canary, "data/karaf");
@@ -112,7 +112,7 @@ class UpdateCrashLongIT {
     @Test
     @Order(4)
     void aHostWithoutItsDataIsUpdatedAfterItLinksAgain() throws Exception {
-        String old = Site.row(leader, second.name()).path("id").asText();
+        String old = Site.row(leader, second.name()).path("id").asString();
         second.kill();
         lose(second, "data");
         Site.await("the lost host is forgotten", TIMEOUT, () -> forgotten(old));
@@ -150,7 +150,7 @@ class UpdateCrashLongIT {
         String id = bad ? startFaultyRollout() : order();
         dieAt(step, victim, before);
         if (bad) {
-            assertThat(rollouts.ended(id).path("state").asText()).isEqualTo("ended");
+            assertThat(rollouts.ended(id).path("state").asString()).isEqualTo("ended");
             requireAllOnTheRelease();
         } else {
             requireDone(id);
@@ -188,8 +188,8 @@ class UpdateCrashLongIT {
     private static void awaitVerified(Agent agent, String release) throws IOException {
         Site.await(agent.name() + " has verified the release", TIMEOUT, () -> {
             for (JsonNode one : agent.rest().get("/updates").path("releases")) {
-                if (one.path("digest").asText().equals(release)) {
-                    return !one.path("version").asText().isEmpty();
+                if (one.path("digest").asString().equals(release)) {
+                    return !one.path("version").asString().isEmpty();
                 }
             }
             return false;

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A host installs a release only if it is signed by a trusted publisher and an admin has requested the rollout. Each
@@ -115,8 +115,8 @@ class UpdateRefusalLongIT {
 
         JsonNode rollout = rollouts.ended(rollouts.start(strange));
 
-        assertThat(rollout.path("state").asText()).isEqualTo("ended");
-        assertThat(rollout.path("reason").asText())
+        assertThat(rollout.path("state").asString()).isEqualTo("ended");
+        assertThat(rollout.path("reason").asString())
                 .startsWith("beta refused the release: Claims to be signed by the key ");
         assertThat(states(rollout)).containsExactly("beta refused", "gamma waiting", "alpha waiting");
         assertEverywhere(product);
@@ -128,14 +128,14 @@ class UpdateRefusalLongIT {
     void aHostWithoutThePublishersKeyRefusesTheRelease() throws Exception {
         ClusterCalls.awaitReady(a, site.agents().get(1)); // otherwise another host becomes the canary
         JsonNode changes = plan(published).path("changes");
-        JsonNode gamma = changes.path(changes.findValuesAsText("subject").indexOf("Wave 1"));
-        assertThat(gamma.path("what").asText()).isEqualTo("gamma");
-        assertThat(gamma.path("note").asText()).contains("will refuse");
+        JsonNode gamma = changes.path(changes.findValuesAsString("subject").indexOf("Wave 1"));
+        assertThat(gamma.path("what").asString()).isEqualTo("gamma");
+        assertThat(gamma.path("note").asString()).contains("will refuse");
 
         JsonNode rollout = rollouts.ended(rollouts.start(published));
 
-        assertThat(rollout.path("state").asText()).isEqualTo("stopped");
-        assertThat(rollout.path("reason").asText())
+        assertThat(rollout.path("state").asString()).isEqualTo("stopped");
+        assertThat(rollout.path("reason").asString())
                 .isEqualTo("gamma refused the release: No *.pem file in etc/publishers contains a key");
         assertThat(states(rollout)).containsExactly("beta done", "gamma refused", "alpha waiting");
         assertThat(Rollouts.versions(c, CONTENT_BUNDLE)).containsExactly(product);
@@ -144,7 +144,7 @@ class UpdateRefusalLongIT {
 
         releases.trust(c.base());
         a.rest().post("/updates/rollout/resume", Map.of());
-        Rollouts.done(rollouts.ended(rollout.path("id").asText()));
+        Rollouts.done(rollouts.ended(rollout.path("id").asString()));
         assertEverywhere("0.1.76");
     }
 
@@ -189,7 +189,7 @@ class UpdateRefusalLongIT {
         assertThat(response.refusal()).as(response.body().toString()).isEqualTo(reason);
         assertThat(response.status()).isEqualTo(response.body().path("status").asInt());
         for (String field : List.of("title", "detail", "fix")) {
-            assertThat(response.body().path(field).asText())
+            assertThat(response.body().path(field).asString())
                     .as(field + " of " + reason)
                     .isNotBlank();
         }
@@ -202,7 +202,7 @@ class UpdateRefusalLongIT {
     private static List<String> states(JsonNode rollout) {
         List<String> states = new ArrayList<>();
         for (JsonNode lane : rollout.path("lanes")) {
-            states.add(lane.path("name").asText() + " " + lane.path("state").asText());
+            states.add(lane.path("name").asString() + " " + lane.path("state").asString());
         }
         return states;
     }

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests releases that replace modules in running agents. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -82,12 +82,12 @@ class UpdateSlowIT {
     void aModuleIsReplacedOnAllHostsWhileContentSyncs() throws Exception {
         Path large = site.random("large.bin", 40 << 20);
         String update = rollouts.upload(releases.next(CONTENT, "0.1.1", 2));
-        String digest = a.rest().upload(large, "large.bin").path("digest").asText();
+        String digest = a.rest().upload(large, "large.bin").path("digest").asString();
 
         JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.start(update)));
 
         assertThat(rollout.path("lanes")).hasSize(3);
-        assertThat(rollout.path("lanes").path(2).path("name").asText())
+        assertThat(rollout.path("lanes").path(2).path("name").asString())
                 .as("the leader goes last")
                 .isEqualTo("alpha");
         everywhere(CONTENT_BUNDLE, "0.1.1");
@@ -121,9 +121,9 @@ class UpdateSlowIT {
 
         JsonNode rollout = rollouts.ended(rollouts.start(rollouts.upload(bad)));
 
-        assertThat(rollout.path("state").asText()).isEqualTo("ended");
-        assertThat(rollout.path("reason").asText()).contains(CONTENT_BUNDLE);
-        assertThat(rollout.path("lanes").path(0).path("state").asText()).isEqualTo("returned");
+        assertThat(rollout.path("state").asString()).isEqualTo("ended");
+        assertThat(rollout.path("reason").asString()).contains(CONTENT_BUNDLE);
+        assertThat(rollout.path("lanes").path(0).path("state").asString()).isEqualTo("returned");
         everywhere(CONTENT_BUNDLE, "0.1.1");
         site.uploadReachesAll("after-a-bad-release.bin");
     }

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /** Tests users, API tokens and the site certificate on two packaged agents that start without users. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -93,7 +93,7 @@ class UsersSlowIT {
     }
 
     private static List<String> users(Agent agent) throws IOException {
-        return agent.rest().get("/users").findValuesAsText("name");
+        return agent.rest().get("/users").findValuesAsString("name");
     }
 
     @Test
@@ -175,7 +175,7 @@ class UsersSlowIT {
         Rest script = new Rest(
                 beta.url(),
                 run(beta, "", "api-token:create", "backup", "--days", "2").strip());
-        assertThat(script.get("/session").path("role").asText()).isEqualTo("viewer");
+        assertThat(script.get("/session").path("role").asString()).isEqualTo("viewer");
 
         String[] rows =
                 run(beta, "", "api-token:list", "--no-format", "-c", "id").split("\n");
@@ -282,15 +282,14 @@ class UsersSlowIT {
         }
         Rest anonymous = new Rest(alpha.url(), "");
         JsonNode paths = alpha.rest().get("/openapi.json").path("paths");
-        assertThat(paths.fieldNames())
-                .toIterable()
+        assertThat(paths.propertyNames())
                 .contains("/backups/host", "/host/reboot", "/join-tokens", "/registry", "/metrics");
 
         for (var path : paths.properties()) {
             String url = path.getKey().replaceAll("\\{\\w+}", "x");
             for (var operation : path.getValue().properties()) {
                 String method = operation.getKey().toUpperCase(Locale.ROOT);
-                String role = operation.getValue().required("x-bowline-role").asText();
+                String role = operation.getValue().required("x-bowline-role").asString();
                 if (!role.equals("anyone")) {
                     assertThat(anonymous
                                     .send(method, url, BodyPublishers.noBody())
@@ -319,7 +318,7 @@ class UsersSlowIT {
         beta.rest().delete("/link");
 
         Site.await("only the admin left", TIMEOUT, () -> users(beta).equals(List.of("ann")));
-        assertThat(beta.rest().get("/users").findValuesAsText("scope")).containsExactly("host");
+        assertThat(beta.rest().get("/users").findValuesAsString("scope")).containsExactly("host");
         assertThat(new Visitor().signIn(beta, "ann", SECOND)).isEqualTo(200);
         assertThat(beta.base().resolve("data/ui/setup-code")).doesNotExist();
     }

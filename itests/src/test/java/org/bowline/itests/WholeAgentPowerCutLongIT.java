@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Cuts the power while a host is updating its whole agent. The host must end up running either the new or the previous
@@ -107,7 +107,7 @@ class WholeAgentPowerCutLongIT {
         host.start();
 
         JsonNode rollout = assertEndsUpOn(own(), id, "ended");
-        assertThat(rollout.path("reason").asText()).contains("exited 2 times");
+        assertThat(rollout.path("reason").asString()).contains("exited 2 times");
     }
 
     @Test
@@ -147,7 +147,7 @@ class WholeAgentPowerCutLongIT {
     private JsonNode assertEndsUpOn(String version, String id, String state) throws IOException {
         host.awaitReady();
         JsonNode rollout = rollouts.ended(id);
-        assertThat(rollout.path("state").asText()).isEqualTo(state);
+        assertThat(rollout.path("state").asString()).isEqualTo(state);
         assertThat(Rollouts.versions(host, API)).isEqualTo(List.of(version));
         return rollout;
     }

@@ -2,7 +2,6 @@ package org.bowline.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Rolls out releases of the whole agent, which also replace the API and the group module. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -60,14 +60,14 @@ class WholeAgentUpdateLongIT {
         Path large = site.random("large.bin", 160 << 20);
         next = rollouts.upload(releases.agent(copy("0.2.0"), "0.2.0", 2));
         JsonNode plan = a.rest().post("/updates?dryRun=true", Map.of("release", next));
-        String digest = a.rest().upload(large, "large.bin").path("digest").asText();
+        String digest = a.rest().upload(large, "large.bin").path("digest").asString();
 
         JsonNode rollout = Rollouts.done(rollouts.ended(rollouts.start(next)));
 
-        assertThat(plan.findValuesAsText("what")).contains("cold");
-        assertThat(plan.findValuesAsText("subject")).contains("bowline-agent");
+        assertThat(plan.findValuesAsString("what")).contains("cold");
+        assertThat(plan.findValuesAsString("subject")).contains("bowline-agent");
         assertThat(rollout.path("lanes")).hasSize(3);
-        assertThat(rollout.path("lanes").path(2).path("name").asText()).isEqualTo("alpha");
+        assertThat(rollout.path("lanes").path(2).path("name").asString()).isEqualTo("alpha");
         everywhere("0.2.0");
         versions(CONTENT, "0.2.0");
         for (Agent agent : site.group()) {
@@ -181,14 +181,15 @@ class WholeAgentUpdateLongIT {
     private static String rollbackReason(Path release) throws IOException {
         JsonNode rollout = rollouts.ended(rollouts.start(rollouts.upload(release)));
 
-        assertThat(rollout.path("state").asText()).isEqualTo("ended");
-        assertThat(rollout.path("lanes").path(0).path("state").asText()).isEqualTo("returned");
+        assertThat(rollout.path("state").asString()).isEqualTo("ended");
+        assertThat(rollout.path("lanes").path(0).path("state").asString()).isEqualTo("returned");
         for (int other = 1; other < rollout.path("lanes").size(); other++) {
-            assertThat(rollout.path("lanes").path(other).path("state").asText()).isEqualTo("waiting");
+            assertThat(rollout.path("lanes").path(other).path("state").asString())
+                    .isEqualTo("waiting");
         }
         everywhere("0.2.0");
         site.uploadReachesAll("after-" + release.getFileName() + ".bin");
-        return rollout.path("reason").asText();
+        return rollout.path("reason").asString();
     }
 
     private static void everywhere(String version) throws IOException {
@@ -212,6 +213,6 @@ class WholeAgentUpdateLongIT {
 
     /** Returns the agent version of each host, as reported by the given agent. */
     private static List<String> product(Agent agent) throws IOException {
-        return agent.rest().get("/updates").path("hosts").findValuesAsText("product");
+        return agent.rest().get("/updates").path("hosts").findValuesAsString("product");
     }
 }

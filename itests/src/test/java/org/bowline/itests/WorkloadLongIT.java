@@ -3,7 +3,6 @@ package org.bowline.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A cluster's workload keeps running while agents are updated, killed and restarted. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -58,7 +58,7 @@ class WorkloadLongIT {
         site.link(worker);
         rollouts = new Rollouts(control, Duration.ofMinutes(5));
         Path provider = ProviderFile.write(files.resolve("web"), Path.of("../examples/providers/web"));
-        String digest = control.rest().upload(provider, "web").path("digest").asText();
+        String digest = control.rest().upload(provider, "web").path("digest").asString();
         site.awaitSynced(control);
 
         ClusterCalls.create(control, digest, List.of(control), List.of(worker));
@@ -66,7 +66,7 @@ class WorkloadLongIT {
 
     private static JsonNode node(Agent agent) throws IOException {
         for (JsonNode node : ClusterCalls.current(agent).path("nodes")) {
-            if (node.path("name").asText().equals(agent.name())) {
+            if (node.path("name").asString().equals(agent.name())) {
                 return node;
             }
         }
@@ -77,11 +77,11 @@ class WorkloadLongIT {
         Site.await(
                 agent.name() + " runs",
                 Site.TIMEOUT,
-                () -> node(agent).path("state").asText().equals("running"));
+                () -> node(agent).path("state").asString().equals("running"));
     }
 
     private static URI page(Agent agent) throws IOException {
-        return URI.create(node(agent).path("facts").path("page").asText());
+        return URI.create(node(agent).path("facts").path("page").asString());
     }
 
     private static String read(URI page) throws IOException {

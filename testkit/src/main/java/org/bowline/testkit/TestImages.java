@@ -1,7 +1,5 @@
 package org.bowline.testkit;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +15,8 @@ import java.util.zip.GZIPOutputStream;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds container image archives file by file, so that a test can corrupt them. Not thread-safe. */
 public final class TestImages {
@@ -99,7 +99,7 @@ public final class TestImages {
         ObjectNode named = descriptor.deepCopy();
         named.set("annotations", Json.MAPPER.valueToTree(annotations));
         listed.add(named);
-        return descriptor.path("digest").asText();
+        return descriptor.path("digest").asString();
     }
 
     /** Adds an image in the format that {@code docker save} used before Docker 25. */

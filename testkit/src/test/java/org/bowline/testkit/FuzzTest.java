@@ -16,7 +16,7 @@ class FuzzTest {
     record Person(String name, int age) {}
 
     private static Object person(byte[] message) throws IOException {
-        Person person = Json.MAPPER.readValue(message, Person.class);
+        Person person = Json.decode(message, Person.class);
         if (person == null || person.name() == null) {
             throw new IOException("nobody");
         }

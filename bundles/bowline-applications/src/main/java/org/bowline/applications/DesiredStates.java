@@ -1,7 +1,5 @@
 package org.bowline.applications;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,6 +37,8 @@ import org.bowline.volumes.api.Volumes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Translates a desired state into one of the changes that {@link Applications} offers. */
 @Component
@@ -246,8 +246,8 @@ public final class DesiredStates implements Deployments {
         List<String> generated = new ArrayList<>(desired.generate());
         generated.addAll(current.generated());
         for (String pointer : generated) {
-            if (input.at(pointer).asText("").isEmpty() && current.values().has(pointer)) {
-                Values.put(input, pointer, TextNode.valueOf(Settings.MASK));
+            if (input.at(pointer).asString("").isEmpty() && current.values().has(pointer)) {
+                Values.put(input, pointer, StringNode.valueOf(Settings.MASK));
             }
         }
         return input;

@@ -1,11 +1,5 @@
 package org.bowline.backup;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,11 +10,19 @@ import java.util.stream.Stream;
 import org.bowline.api.RefusedException;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Checks whether an agent can start from an unpacked backup. */
 final class BackupValidator {
     private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(32)
                     .maxTokenCount(2_000_000) // settings/files.json needs 14 tokens per file
@@ -57,12 +59,15 @@ final class BackupValidator {
 
     private static void requireJson(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file);
-                JsonParser parser = JSON.createParser(in)) {
+                JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
             JsonToken first = parser.nextToken();
             if (first == null || !first.isStructStart() || parser.skipChildren().nextToken() != null) {
-                throw new JsonParseException(parser, "expected one object or array");
+                throw new StreamReadException(parser, "expected one object or array");
             }
-        } catch (JsonProcessingException | CharConversionException e) {
+        } catch (JacksonException e) {
+            if (e instanceof JacksonIOException disk && !(disk.getCause() instanceof CharConversionException)) {
+                throw disk.getCause();
+            }
             throw new IOException(file + " is not valid JSON, or is too complex", e);
         }
     }

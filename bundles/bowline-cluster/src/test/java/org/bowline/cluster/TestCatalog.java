@@ -1,7 +1,5 @@
 package org.bowline.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +17,8 @@ import org.bowline.api.content.Kind;
 import org.bowline.api.group.Commit;
 import org.bowline.api.identity.HostId;
 import org.bowline.testkit.MemoryContentStore;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The content that all hosts of a fleet share. */
 final class TestCatalog implements Catalog {
@@ -55,7 +55,7 @@ final class TestCatalog implements Catalog {
                         ""));
         host.group.commit(Commit.of(
                 uploader,
-                host.group.slice(CatalogItem.SLICE, JsonNode.class).put(digest.value(), TextNode.valueOf("listed"))));
+                host.group.slice(CatalogItem.SLICE, JsonNode.class).put(digest.value(), StringNode.valueOf("listed"))));
     }
 
     @Override

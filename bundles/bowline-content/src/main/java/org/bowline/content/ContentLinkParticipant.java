@@ -1,7 +1,5 @@
 package org.bowline.content;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.MappingIterator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +30,8 @@ import org.bowline.content.store.DiskContentStore;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.MappingIterator;
 
 /**
  * Adds the content of a joining host to the group's catalog. The offer is a gzipped JSON list of the items that the
@@ -204,7 +204,7 @@ public final class ContentLinkParticipant implements LinkParticipant {
                 items.add(item);
             }
             return items;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IOException("Cannot parse the list of content that the joining host offered", e);
         }
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import org.bowline.content.image.StoredImages;
 import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that Helm charts are served as OCI artifacts, whether they are uploaded alone or in a Zarf package. */
 class ChartUploadTest extends ContentSiteFixture {
@@ -68,8 +68,8 @@ class ChartUploadTest extends ContentSiteFixture {
     private byte[] part(CatalogItem item, String pointer, String type) throws IOException {
         Image image = item.images().get(item.images().size() - 1);
         JsonNode descriptor = Json.MAPPER.readTree(blob(item, image.digest())).at(pointer);
-        byte[] bytes = blob(item, new Digest(descriptor.path("digest").asText()));
-        assertThat(descriptor.path("mediaType").asText()).isEqualTo("application/vnd.cncf.helm." + type);
+        byte[] bytes = blob(item, new Digest(descriptor.path("digest").asString()));
+        assertThat(descriptor.path("mediaType").asString()).isEqualTo("application/vnd.cncf.helm." + type);
         assertThat(descriptor.path("size").asInt()).isEqualTo(bytes.length);
         return bytes;
     }
@@ -194,7 +194,7 @@ class ChartUploadTest extends ContentSiteFixture {
 
         JsonNode config = Json.MAPPER.readTree(config(upload(chart(WEB + "description: " + text))));
 
-        assertThat(config.path("description").asText()).isEqualTo(text);
+        assertThat(config.path("description").asString()).isEqualTo(text);
     }
 
     @Test

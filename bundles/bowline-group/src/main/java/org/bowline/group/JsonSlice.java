@@ -1,9 +1,5 @@
 package org.bowline.group;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +14,10 @@ import org.bowline.group.state.ImmutableSortedMap;
 import org.bowline.group.state.StoredValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
 
 /** A slice with JSON values. Each value is parsed only once and then cached. */
 final class JsonSlice<T> implements Slice<T> {
@@ -42,7 +42,7 @@ final class JsonSlice<T> implements Slice<T> {
      *     therefore retains the module's class loader, so each slice has its own mapper.
      */
     JsonSlice(String name, Class<T> type, Supplier<GroupState> state) {
-        ObjectMapper own = Json.MAPPER.copy();
+        ObjectMapper own = Json.MAPPER.rebuild().build();
         this.name = name;
         this.reader = own.readerFor(type);
         this.writer = own.writerFor(type);
@@ -92,7 +92,7 @@ final class JsonSlice<T> implements Slice<T> {
     public Change put(String key, T value) {
         try {
             return new Change.Put(name, key, writer.writeValueAsBytes(value));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("cannot serialise to JSON: " + value.getClass(), e);
         }
     }
@@ -106,7 +106,7 @@ final class JsonSlice<T> implements Slice<T> {
         try {
             T value = reader.readValue(stored.value());
             return Optional.of(new Entry<>(value, stored.revision(), stored.actor(), stored.host(), stored.time()));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             LOG.warn("Ignoring key {} in slice {} because this release cannot read its value", key, name, e);
             return Optional.empty();
         }

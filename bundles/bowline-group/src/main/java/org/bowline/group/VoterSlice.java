@@ -1,6 +1,5 @@
 package org.bowline.group;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import org.bowline.base.json.Json;
 import org.bowline.group.state.GroupState;
 import org.bowline.group.state.StoredValue;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The group's own slice, {@code group}. The key {@code wanted} holds the desired voters, and the key {@code voters}
@@ -56,7 +56,7 @@ final class VoterSlice {
 
         private Optional<T> read(StoredValue stored) {
             try {
-                return Optional.of(Json.MAPPER.readValue(stored.value(), type));
+                return Optional.of(Json.checked(() -> Json.MAPPER.readValue(stored.value(), type)));
             } catch (IOException e) {
                 return Optional.empty(); // written by a newer release; callers fall back to the last known value
             }

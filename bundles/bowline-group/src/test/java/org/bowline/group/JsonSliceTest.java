@@ -2,8 +2,6 @@ package org.bowline.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
@@ -11,6 +9,7 @@ import org.awaitility.Awaitility;
 import org.bowline.base.json.Json;
 import org.bowline.group.state.GroupState;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonSliceTest {
     /** A value type that belongs to a module. */
@@ -35,7 +34,6 @@ class JsonSliceTest {
     @Test
     void aSliceDoesNotRetainTheClassLoaderOfAReplacedModule() throws Exception {
         WeakReference<ClassLoader> loader = sliceOfAModule();
-        TypeFactory.defaultInstance().clearCache(); // Jackson caches recently used types
 
         Awaitility.await().until(() -> {
             System.gc();

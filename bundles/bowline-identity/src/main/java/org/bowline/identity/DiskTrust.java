@@ -52,7 +52,7 @@ public final class DiskTrust implements Trust {
     public DiskTrust(Path data, Identity identity) throws IOException {
         file = IdentityFolder.file(data, FILE);
         Optional<Map<HostId, TrustedHost>> stored = file.readOrDelete(
-                bytes -> byId(Json.MAPPER.readValue(bytes, Members.class).members()));
+                bytes -> byId(Json.decode(bytes, Members.class).members()));
         members = stored.orElseGet(() -> byId(List.of(self(identity))));
     }
 

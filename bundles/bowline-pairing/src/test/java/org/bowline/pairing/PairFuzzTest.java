@@ -1,6 +1,5 @@
 package org.bowline.pairing;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import org.bowline.testkit.TestHost;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Fuzzes the messages that an untrusted host can send over {@code pair/1}. */
 class PairFuzzTest {

@@ -2,8 +2,6 @@ package org.bowline.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,6 +25,8 @@ import org.bowline.testkit.TestImages;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the registry on a loopback port. {@code RegistrySlowIT} covers the pull API on packaged agents. */
 class RegistryServerTest {
@@ -165,7 +165,7 @@ class RegistryServerTest {
         List<JsonNode> pages = pages(path + "?artifactType=a/sig%2Bjson", "manifests");
 
         assertThat(pages).map(JsonNode::size).containsExactly(2, 2, 1);
-        assertThat(pages).flatMap(page -> page.findValuesAsText("digest")).hasSameElementsAs(signatures);
+        assertThat(pages).flatMap(page -> page.findValuesAsString("digest")).hasSameElementsAs(signatures);
         assertThat(pages.get(2).at("/0/annotations")).isEqualTo(JSON.readTree(annotations));
         assertThat(pages(path + "?artifactType=a/sbom", "manifests"))
                 .map(JsonNode::size)

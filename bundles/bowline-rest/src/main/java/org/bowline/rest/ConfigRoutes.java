@@ -1,7 +1,6 @@
 package org.bowline.rest;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +27,7 @@ import org.bowline.spi.rest.Routes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Serves {@code /api/v1/config}: the group's settings, this host's settings, and the change journal. A request that
@@ -155,7 +155,7 @@ public final class ConfigRoutes implements Routes, EventSource {
                 if (!element.isValueNode() || element.isNull()) {
                     throw Exchange.invalid("The '" + field.getKey() + "' field must be a string or a list of strings");
                 }
-                all.add(element.asText());
+                all.add(element.asString(""));
             }
             strings.put(field.getKey(), all);
         }

@@ -1,16 +1,6 @@
 package org.bowline.rest;
 
 import com.fasterxml.jackson.annotation.JsonFilter;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
-import com.fasterxml.jackson.databind.ser.PropertyFilter;
-import com.fasterxml.jackson.databind.ser.PropertyWriter;
-import com.fasterxml.jackson.databind.ser.impl.SimpleBeanPropertyFilter;
-import com.fasterxml.jackson.databind.ser.impl.SimpleFilterProvider;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -18,13 +8,24 @@ import java.util.Optional;
 import java.util.Set;
 import org.bowline.base.hash.Sha256;
 import org.bowline.spi.rest.ApiJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.PropertyFilter;
+import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.std.SimpleBeanPropertyFilter;
+import tools.jackson.databind.ser.std.SimpleFilterProvider;
 
 /** Detects whether the JSON of a value has changed. Thread-safe. */
 final class Fingerprints {
     private static final ObjectMapper MAPPER = ApiJson.MAPPER
-            .copy()
+            .rebuild()
             .addMixIn(Object.class, PresenceFilter.Everywhere.class)
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+            .build();
 
     private Fingerprints() {}
 
@@ -48,7 +49,7 @@ final class Fingerprints {
             MAPPER.writer(new SimpleFilterProvider().addFilter(PresenceFilter.ID, filter))
                     .writeValue(hashed, value);
             return Sha256.hex(hash);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("cannot compute the fingerprint of " + value.getClass(), e);
         }
     }
@@ -68,13 +69,13 @@ final class Fingerprints {
         interface Everywhere {}
 
         @Override
-        public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider, PropertyWriter field)
-                throws Exception {
+        public void serializeAsProperty(
+                Object bean, JsonGenerator out, SerializationContext provider, PropertyWriter field) throws Exception {
             if (field instanceof BeanPropertyWriter writer && names.contains(field.getName())) {
                 Object value = writer.get(bean);
-                out.writeBooleanField(field.getName(), value != null && !value.equals(Optional.empty()));
+                out.writeBooleanProperty(field.getName(), value != null && !value.equals(Optional.empty()));
             } else {
-                field.serializeAsField(bean, out, provider);
+                field.serializeAsProperty(bean, out, provider);
             }
         }
     }

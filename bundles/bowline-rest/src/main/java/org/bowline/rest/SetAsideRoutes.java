@@ -1,8 +1,6 @@
 package org.bowline.rest;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -32,6 +30,9 @@ import org.bowline.spi.rest.Routes;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Serves {@code /api/v1/group/aside}: changes that this host accepted before a takeover but that no other host
@@ -139,8 +140,8 @@ public final class SetAsideRoutes implements Routes, EventSource {
     private static JsonNode json(byte[] value) {
         try {
             return ApiJson.MAPPER.readTree(value);
-        } catch (IOException e) {
-            return new TextNode(new String(value, StandardCharsets.UTF_8));
+        } catch (JacksonException e) {
+            return new StringNode(new String(value, StandardCharsets.UTF_8));
         }
     }
 }

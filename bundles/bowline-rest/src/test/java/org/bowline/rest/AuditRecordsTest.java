@@ -57,7 +57,7 @@ class AuditRecordsTest {
 
         api.send(api.to("/session")
                 .header("Cookie", cookie)
-                .header("X-Bowline-Csrf", TestApi.json(in).path("csrf").asText())
+                .header("X-Bowline-Csrf", TestApi.json(in).path("csrf").asString())
                 .DELETE());
         api.send(api.to("/session").DELETE());
 
@@ -98,14 +98,14 @@ class AuditRecordsTest {
     @Test
     void recordsTokenCreationAndRevocationWithoutTheSecret() throws Exception {
         var created = api.send("admin", "POST", "/tokens", "{\"name\":\"ci\",\"role\":\"viewer\"}");
-        String id = TestApi.json(created).path("id").asText();
+        String id = TestApi.json(created).path("id").asString();
         api.send("admin", "DELETE", "/tokens/" + id, "");
 
         assertThat(recorded())
                 .containsExactly(
                         "admin-token token.make " + id + " done ", "admin-token token.remove " + id + " done ");
         assertThat(api.audit.events().toString())
-                .doesNotContain(TestApi.json(created).path("token").asText());
+                .doesNotContain(TestApi.json(created).path("token").asString());
     }
 
     @Test

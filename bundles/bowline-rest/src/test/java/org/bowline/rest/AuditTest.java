@@ -2,7 +2,6 @@ package org.bowline.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class AuditTest {
     private static final Actor ANN = new Actor("ann", "rest");
@@ -42,8 +42,8 @@ class AuditTest {
         JsonNode items = TestApi.json(api.get("operator", "/audit" + query)).path("items");
         return items.findValues("event").stream()
                 .filter(JsonNode::isObject)
-                .map(event -> event.path("action").asText() + " by "
-                        + event.at("/actor/name").asText())
+                .map(event -> event.path("action").asString() + " by "
+                        + event.at("/actor/name").asString())
                 .toList();
     }
 
@@ -92,10 +92,8 @@ class AuditTest {
         assertThat(file.headers().firstValue("Content-Disposition").orElse("")).startsWith("attachment");
         List<String> lines = file.body().lines().toList();
         assertThat(lines).hasSize(3);
-        assertThat(ApiJson.MAPPER.readTree(lines.get(2)).fieldNames())
-                .toIterable()
-                .containsExactly("missing", "next");
-        assertThat(ApiJson.MAPPER.readTree(lines.get(0)).at("/event/cause").asText())
+        assertThat(ApiJson.MAPPER.readTree(lines.get(2)).propertyNames()).containsExactly("missing", "next");
+        assertThat(ApiJson.MAPPER.readTree(lines.get(0)).at("/event/cause").asString())
                 .isEqualTo("token-used");
         assertThat(api.get("operator", "/audit?format=jsonl&most=1").body().lines())
                 .hasSize(2);
@@ -114,9 +112,9 @@ class AuditTest {
         JsonNode own = TestApi.json(api.get("operator", "/audit/verify"));
         JsonNode other = TestApi.json(api.get("operator", "/audit/verify?host=" + FakePairing.OTHER));
 
-        assertThat(own.path("host").asText()).isEqualTo(api.identity.id().value());
+        assertThat(own.path("host").asString()).isEqualTo(api.identity.id().value());
         assertThat(own.path("last").asInt()).isEqualTo(3);
-        assertThat(other.path("host").asText()).isEqualTo(FakePairing.OTHER.value());
+        assertThat(other.path("host").asString()).isEqualTo(FakePairing.OTHER.value());
         assertThat(TestApi.problem(api.get("operator", "/audit/verify?host=nonsense")))
                 .isEqualTo("host-unknown");
     }

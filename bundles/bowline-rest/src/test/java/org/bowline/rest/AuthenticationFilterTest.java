@@ -95,8 +95,8 @@ class AuthenticationFilterTest {
 
         assertThat(refused.statusCode()).isEqualTo(421);
         assertThat(TestApi.problem(refused)).isEqualTo("host-name-unknown");
-        assertThat(TestApi.json(refused).path("detail").asText()).contains(name);
-        assertThat(TestApi.json(refused).path("fix").asText()).contains("bowline.yaml");
+        assertThat(TestApi.json(refused).path("detail").asString()).contains(name);
+        assertThat(TestApi.json(refused).path("fix").asString()).contains("bowline.yaml");
     }
 
     @ParameterizedTest

@@ -66,10 +66,10 @@ class ClusterTest {
 
         assertThat(view.path("cluster").isNull()).isTrue();
         assertThat(view.path("cannotCreate").isNull()).isTrue();
-        assertThat(view.at("/cannotDelete/code").asText()).isEqualTo("no-cluster");
+        assertThat(view.at("/cannotDelete/code").asString()).isEqualTo("no-cluster");
         assertThat(view.at("/hosts/0/self").asBoolean()).isTrue();
-        assertThat(view.at("/hosts/2/unfit/code").asText()).isEqualTo("host-not-synced");
-        assertThat(view.at("/providers/1/title").asText()).isEqualTo("etcd 3.4");
+        assertThat(view.at("/hosts/2/unfit/code").asString()).isEqualTo("host-not-synced");
+        assertThat(view.at("/providers/1/title").asString()).isEqualTo("etcd 3.4");
     }
 
     @Test
@@ -79,12 +79,12 @@ class ClusterTest {
         assertThat(started.statusCode()).isEqualTo(202);
         assertThat(started.headers().firstValue("Location"))
                 .hasValue("/api/v1/operations/"
-                        + TestApi.json(started).at("/cluster/id").asText());
+                        + TestApi.json(started).at("/cluster/id").asString());
         assertThat(api.clusters.requests).containsExactly(new Request(CREATE, OPERATOR));
         var view = api.get("viewer", "/cluster");
         assertThat(view.body()).isEqualTo(started.body());
-        assertThat(TestApi.json(view).at("/cluster/state").asText()).isEqualTo("forming");
-        assertThat(TestApi.json(view).at("/cluster/nodes/1/role").asText()).isEqualTo("worker");
+        assertThat(TestApi.json(view).at("/cluster/state").asString()).isEqualTo("forming");
+        assertThat(TestApi.json(view).at("/cluster/nodes/1/role").asString()).isEqualTo("worker");
     }
 
     @Test
@@ -97,7 +97,7 @@ class ClusterTest {
         var started = api.send("deployer", "POST", "/cluster", PROGRAMS);
 
         assertThat(started.statusCode()).isEqualTo(202);
-        assertThat(TestApi.json(started).at("/cluster/content").asText()).isEqualTo(FakeClusters.PROVIDER.value());
+        assertThat(TestApi.json(started).at("/cluster/content").asString()).isEqualTo(FakeClusters.PROVIDER.value());
     }
 
     @Test
@@ -141,7 +141,7 @@ class ClusterTest {
     void parametersAreSetOnCreationAndChangedByADeployer() throws Exception {
         String create = PROGRAMS.replace("\"name\"", "\"parameters\":{\"range\":\"10.2.0.0/16\"},\"name\"");
         var view = TestApi.json(api.send("deployer", "POST", "/cluster", create));
-        assertThat(view.at("/cluster/parameters/range").asText()).isEqualTo("10.2.0.0/16");
+        assertThat(view.at("/cluster/parameters/range").asString()).isEqualTo("10.2.0.0/16");
         assertThat(view.at("/providers/1/parameters/1/flag").asBoolean()).isTrue();
         String change = "{\"parameters\":{\"verbose\":\"true\"}}";
         assertThat(refused("operator", "PATCH", "/cluster", change)).isEqualTo("forbidden");
@@ -179,7 +179,7 @@ class ClusterTest {
         api.clusters.log.add("four");
 
         var next = TestApi.json(
-                api.get("operator", node + "/logs?after=" + first.path("cursor").asText()));
+                api.get("operator", node + "/logs?after=" + first.path("cursor").asString()));
 
         assertThat(first.path("lines")).hasToString("[\"two\",\"three\"]");
         assertThat(next.path("lines")).hasToString("[\"four\"]");
@@ -210,8 +210,8 @@ class ClusterTest {
             var plan = api.send("admin", request[0], request[1] + "?dryRun=true", request[2]);
 
             assertThat(plan.statusCode()).as(request[1]).isEqualTo(200);
-            assertThat(TestApi.json(plan).at("/missing/0/host").asText()).isEqualTo("beta");
-            assertThat(TestApi.json(plan).at("/refused/code").asText()).isEqualTo("host-not-synced");
+            assertThat(TestApi.json(plan).at("/missing/0/host").asString()).isEqualTo("beta");
+            assertThat(TestApi.json(plan).at("/refused/code").asString()).isEqualTo("host-not-synced");
             assertThat(refused("admin", request[0], request[1], request[2])).isEqualTo("host-not-synced");
         }
         assertThat(api.clusters.requests).isEmpty();
@@ -230,7 +230,7 @@ class ClusterTest {
         var last = api.send("operator", "DELETE", "/cluster", "");
 
         assertThat(last.statusCode()).isEqualTo(202);
-        assertThat(TestApi.json(last).at("/cluster/state").asText()).isEqualTo("deleting");
+        assertThat(TestApi.json(last).at("/cluster/state").asString()).isEqualTo("deleting");
         assertThat(api.clusters.requests)
                 .extracting(Request::change)
                 .containsExactly(
@@ -245,7 +245,7 @@ class ClusterTest {
         String twice = "{\"host\":\"" + FakeClusters.BETA + "\",\"role\":\"worker\"}";
         var named = api.send("admin", "POST", "/cluster/nodes", nodes(twice + "," + twice));
         assertThat(TestApi.problem(named)).isEqualTo("request-invalid");
-        assertThat(TestApi.json(named).path("detail").asText()).contains(FakeClusters.BETA.value(), "twice");
+        assertThat(TestApi.json(named).path("detail").asString()).contains(FakeClusters.BETA.value(), "twice");
 
         String chief = "{\"host\":\"" + FakeClusters.BETA + "\",\"role\":\"chief\"}";
         for (String nodes : List.of("", "null", "{}", chief)) {
@@ -282,7 +282,7 @@ class ClusterTest {
         api.clusters.setState(State.RUNNING, NodeState.RUNNING, "");
 
         var formed = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
-        assertThat(formed.at("/cluster/state").asText()).isEqualTo("running");
+        assertThat(formed.at("/cluster/state").asString()).isEqualTo("running");
         assertThat(api.clusters.watchers).isEmpty();
     }
 

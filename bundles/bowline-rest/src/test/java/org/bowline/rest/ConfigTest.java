@@ -53,7 +53,7 @@ class ConfigTest {
         assertThat(tag).isEqualTo("\"0\"");
         assertThat(changed.statusCode()).isEqualTo(200);
         assertThat(changed.headers().firstValue("ETag")).hasValue("\"1\"");
-        assertThat(TestApi.json(changed).at("/values/servers/1").asText()).isEqualTo("b");
+        assertThat(TestApi.json(changed).at("/values/servers/1").asString()).isEqualTo("b");
         assertThat(api.config.journal().get(0).actor().name()).isEqualTo("admin-token");
     }
 
@@ -65,8 +65,9 @@ class ConfigTest {
 
         assertThat(stale.statusCode()).isEqualTo(412);
         assertThat(TestApi.problem(stale)).isEqualTo("stale-revision");
-        assertThat(TestApi.json(stale).at("/current/values/servers/0").asText()).isEqualTo("a");
-        assertThat(TestApi.json(stale).at("/wanted/servers/0").asText()).isEqualTo("b");
+        assertThat(TestApi.json(stale).at("/current/values/servers/0").asString())
+                .isEqualTo("a");
+        assertThat(TestApi.json(stale).at("/wanted/servers/0").asString()).isEqualTo("b");
     }
 
     @Test
@@ -96,7 +97,7 @@ class ConfigTest {
         HttpResponse<String> plan =
                 api.send("admin", "PUT", NTP + "?dryRun=true", "{\"values\":{\"servers\":[\"192.0.2.1\"]}}");
 
-        assertThat(TestApi.json(plan).at("/changes/0/what").asText()).isEqualTo("192.0.2.1");
+        assertThat(TestApi.json(plan).at("/changes/0/what").asString()).isEqualTo("192.0.2.1");
         assertThat(api.config.journal()).isEmpty();
     }
 
@@ -109,11 +110,11 @@ class ConfigTest {
         HttpResponse<String> plan = api.send("admin", "POST", newest + "?dryRun=true", "");
         HttpResponse<String> reverted = api.send("admin", "POST", newest, "");
 
-        assertThat(TestApi.json(plan).at("/changes/0/what").asText()).isEqualTo("a");
-        assertThat(TestApi.json(reverted).at("/values/servers/0").asText()).isEqualTo("a");
+        assertThat(TestApi.json(plan).at("/changes/0/what").asString()).isEqualTo("a");
+        assertThat(TestApi.json(reverted).at("/values/servers/0").asString()).isEqualTo("a");
         var lines = TestApi.json(api.get("viewer", "/config/journal")).path("items");
         assertThat(lines).hasSize(3);
-        assertThat(lines.at("/0/hosts/1/state").asText()).isEqualTo("failed");
+        assertThat(lines.at("/0/hosts/1/state").asString()).isEqualTo("failed");
         assertThat(lines.at("/1/hosts")).as("hosts of a superseded change").isEmpty();
         assertThat(TestApi.problem(api.send("admin", "POST", "/config/journal/9/revert", "")))
                 .isEqualTo("setting-unknown");
@@ -124,7 +125,7 @@ class ConfigTest {
         api.config.closed = Optional.of(new Reason(Refusal.USE_THE_LEADER, "Use edge-1"));
 
         assertThat(TestApi.problem(put(NTP, "*", "{\"servers\":\"a\"}"))).isEqualTo("use-the-leader");
-        assertThat(TestApi.json(api.get("viewer", NTP)).at("/cannotChange/code").asText())
+        assertThat(TestApi.json(api.get("viewer", NTP)).at("/cannotChange/code").asString())
                 .isEqualTo("use-the-leader");
         assertThat(put("/config/" + MemorySettings.HOST, "*", "{\"name\":\"x\"}")
                         .statusCode())

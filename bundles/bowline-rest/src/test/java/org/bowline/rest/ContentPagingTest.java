@@ -42,16 +42,16 @@ class ContentPagingTest {
         assertThat(first.path("items")).hasSize(100);
         assertThat(first.path("total").asInt()).isEqualTo(151);
         assertThat(first.path("bytes").asInt()).isEqualTo(500);
-        assertThat(sync.findValuesAsText("digest")).containsExactly(last.value());
+        assertThat(sync.findValuesAsString("digest")).containsExactly(last.value());
         assertThat(names("search=MAPS/24&offset=3&limit=2")).containsExactly("maps/243", "maps/244");
         assertThat(names("folder=maps&offset=149")).containsExactly("maps/249");
         assertThat(names("search=" + last)).containsExactly("old/maps/1");
-        assertThat(names("missingOn=" + sync.at("/items/0/host").asText())).containsExactly("old/maps/1");
+        assertThat(names("missingOn=" + sync.at("/items/0/host").asString())).containsExactly("old/maps/1");
         assertThat(names("offset=151")).isEmpty();
         assertThat(TestApi.problem(api.get("viewer", "/content?limit=1001"))).isEqualTo("request-invalid");
     }
 
     private List<String> names(String query) throws Exception {
-        return TestApi.json(api.get("viewer", "/content?" + query)).findValuesAsText("name");
+        return TestApi.json(api.get("viewer", "/content?" + query)).findValuesAsString("name");
     }
 }

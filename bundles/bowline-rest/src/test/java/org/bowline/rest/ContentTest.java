@@ -56,11 +56,11 @@ class ContentTest {
         var item = TestApi.json(api.get("viewer", "/content")).path("items").get(0);
         var row = TestApi.json(api.get("viewer", "/sync")).path("items").get(0);
 
-        assertThat(item.path("addedBy").asText()).isEqualTo("ann");
-        assertThat(item.path("kind").asText()).isEqualTo("file");
-        assertThat(row.path("host").asText()).isEqualTo(FakePairing.SELF.value());
-        assertThat(row.path("digest").asText()).isEqualTo(item.path("digest").asText());
-        assertThat(row.path("state").asText()).isEqualTo("synced");
+        assertThat(item.path("addedBy").asString()).isEqualTo("ann");
+        assertThat(item.path("kind").asString()).isEqualTo("file");
+        assertThat(row.path("host").asString()).isEqualTo(FakePairing.SELF.value());
+        assertThat(row.path("digest").asString()).isEqualTo(item.path("digest").asString());
+        assertThat(row.path("state").asString()).isEqualTo("synced");
         assertThat(row.path("percent").asInt()).isEqualTo(100);
     }
 
@@ -75,7 +75,7 @@ class ContentTest {
 
         assertThat(brief.path("hosts")).hasSize(1);
         assertThat(brief.path("digests")).hasSize(2);
-        assertThat(brief.path("items").findValuesAsText("digest")).containsExactly(digest.toString());
+        assertThat(brief.path("items").findValuesAsString("digest")).containsExactly(digest.toString());
         assertThat(TestApi.json(api.get("viewer", "/sync")).path("items")).hasSize(2);
         assertThat(TestApi.problem(api.get("viewer", "/sync?brief=perhaps"))).isEqualTo("request-invalid");
     }
@@ -182,7 +182,7 @@ class ContentTest {
         HttpResponse<String> uploaded = put("/uploads/my%20file.tar", BYTES);
 
         assertThat(uploaded.statusCode()).isEqualTo(201);
-        assertThat(TestApi.json(uploaded).path("name").asText()).isEqualTo("my file.tar");
+        assertThat(TestApi.json(uploaded).path("name").asString()).isEqualTo("my file.tar");
         assertThat(TestApi.json(uploaded).path("size").asInt()).isEqualTo(10);
         assertThat(uploaded.headers().firstValue("Location")).hasValue("/api/v1/content/" + FakeContent.digest(BYTES));
         assertThat(put("/uploads?name=again.tar", BYTES).statusCode()).isEqualTo(201);
@@ -234,7 +234,7 @@ class ContentTest {
 
         assertThat(uploaded.statusCode()).isEqualTo(201);
         assertThat(TestApi.json(uploaded).path("size").asInt()).isEqualTo(6);
-        assertThat(TestApi.json(uploaded).at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
+        assertThat(TestApi.json(uploaded).at("/noSpaceOn/0/name").asString()).isEqualTo("beta");
     }
 
     @Test
@@ -245,8 +245,8 @@ class ContentTest {
         assertThat(TestApi.problem(put("/uploads/f?unpack=true", archive))).isEqualTo("request-invalid");
         var uploaded = TestApi.json(put("/uploads?unpack=true", archive));
 
-        assertThat(uploaded.path("items").findValuesAsText("name")).containsExactly("maps/a", "maps/b");
-        assertThat(uploaded.at("/noSpaceOn/0/name").asText()).isEqualTo("beta");
+        assertThat(uploaded.path("items").findValuesAsString("name")).containsExactly("maps/a", "maps/b");
+        assertThat(uploaded.at("/noSpaceOn/0/name").asString()).isEqualTo("beta");
     }
 
     @Test
@@ -256,7 +256,7 @@ class ContentTest {
                     .header("Content-Type", form)
                     .PUT(BodyPublishers.ofString("ab")));
             assertThat(TestApi.problem(refused)).isEqualTo("upload-is-form");
-            assertThat(TestApi.json(refused).path("fix").asText()).contains("curl -T FILE");
+            assertThat(TestApi.json(refused).path("fix").asString()).contains("curl -T FILE");
         }
         assertThat(api.content.items()).isEmpty();
     }

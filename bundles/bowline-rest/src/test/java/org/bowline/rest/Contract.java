@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.bowline.rest.http.Problem;
 import org.bowline.rest.http.RestContext;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Route;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Validates responses against the generated OpenAPI document: path, method, status, media type and body. Real clients
@@ -110,8 +110,7 @@ final class Contract {
             return Optional.of(path);
         }
         String[] segments = path.split("/", -1);
-        for (var names = document.path("paths").fieldNames(); names.hasNext(); ) {
-            String known = names.next();
+        for (String known : document.path("paths").propertyNames()) {
             String[] parts = known.split("/", -1);
             boolean same = parts.length == segments.length;
             for (int i = 0; same && i < parts.length; i++) {

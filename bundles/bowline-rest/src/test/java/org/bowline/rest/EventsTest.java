@@ -3,8 +3,6 @@ package org.bowline.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 class EventsTest {
     @TempDir
@@ -49,8 +49,7 @@ class EventsTest {
         ReceivedEvents page = new ReceivedEvents(api, "operator");
 
         JsonNode snapshot = page.newest("snapshot");
-        assertThat(snapshot.fieldNames())
-                .toIterable()
+        assertThat(snapshot.propertyNames())
                 .containsExactlyInAnyOrder(
                         "hosts", "leader", "link", "content", "sync", "aside", "updates", "cluster", "config");
         assertThat(snapshot.path("hosts").path("ready").asBoolean()).isTrue();
@@ -68,7 +67,7 @@ class EventsTest {
         api.pairing.changed();
 
         await().until(() -> page.events("leader") == 1);
-        assertThat(page.newest("leader").path("token").path("text").asText()).isEqualTo(FakePairing.TOKEN);
+        assertThat(page.newest("leader").path("token").path("text").asString()).isEqualTo(FakePairing.TOKEN);
         assertThat(page.events("hosts")).isZero();
         assertThat(page.events("content")).isZero();
     }
@@ -87,7 +86,7 @@ class EventsTest {
         api.nanos.addAndGet(Duration.ofSeconds(5).toNanos());
         api.pairing.changed();
         await().until(() -> page.events("hosts") == 1);
-        assertThat(page.newest("hosts").path("items").get(0).path("lastContact").asText())
+        assertThat(page.newest("hosts").path("items").get(0).path("lastContact").asString())
                 .isEqualTo("1970-01-01T00:00:01Z");
 
         api.pairing.rows.add(FakePairing.row(FakePairing.OTHER, false));
@@ -186,7 +185,7 @@ class EventsTest {
         api.add(new Source(() -> Optional.empty().orElseThrow()));
         api.add(new Source(() -> "s3cret"));
 
-        assertThat(admin.newest("secret").asText()).isEqualTo("s3cret");
+        assertThat(admin.newest("secret").asString()).isEqualTo("s3cret");
         assertThat(new ReceivedEvents(api, "viewer").newest("snapshot").has("secret"))
                 .isFalse();
         api.content.list("later", new byte[3]);
@@ -202,7 +201,7 @@ class EventsTest {
         api.content.list("bundle", new byte[3]);
 
         await().until(() -> page.events("sync") == 1);
-        assertThat(page.newest("content").path("items").get(0).path("addedBy").asText())
+        assertThat(page.newest("content").path("items").get(0).path("addedBy").asString())
                 .isEqualTo("ann");
     }
 
@@ -226,8 +225,8 @@ class EventsTest {
 
         api.updates.start(FakeUpdates.RELEASE, 0, new Actor("ann", "rest"));
 
-        await().untilAsserted(() ->
-                assertThat(page.newest("updates").at("/rollout/lanes/0/state")).isEqualTo(TextNode.valueOf("staging")));
+        await().untilAsserted(() -> assertThat(page.newest("updates").at("/rollout/lanes/0/state"))
+                .isEqualTo(StringNode.valueOf("staging")));
     }
 
     @Test
@@ -255,7 +254,7 @@ class EventsTest {
         api.add(new ContentRoutes(next, next));
 
         await().until(() -> page.events("content") == 1);
-        assertThat(page.newest("content").path("items").get(0).path("name").asText())
+        assertThat(page.newest("content").path("items").get(0).path("name").asString())
                 .isEqualTo("newer");
         assertThat(page.ended).isFalse();
     }
@@ -298,12 +297,12 @@ class EventsTest {
     @Test
     void aReconnectingClientReceivesChangesMadeWhileNoClientWasConnected() throws Exception {
         var created = api.send("admin", "POST", "/tokens", "{\"name\":\"x\",\"role\":\"viewer\"}");
-        String text = TestApi.json(created).path("token").asText();
+        String text = TestApi.json(created).path("token").asString();
         ReceivedEvents page = new ReceivedEvents(api.to("/events").header("Authorization", "Bearer " + text));
         await().until(() -> !api.pairing.watchers.isEmpty());
         String lastEventId = page.lastEventId();
         api.send(
-                "admin", "DELETE", "/tokens/" + TestApi.json(created).path("id").asText(), "");
+                "admin", "DELETE", "/tokens/" + TestApi.json(created).path("id").asString(), "");
         await().until(() -> api.pairing.watchers.isEmpty());
         api.pairing.leading = true;
 
@@ -332,7 +331,7 @@ class EventsTest {
         api.pairing.changed();
 
         await().until(() -> page.events("leader") == 1);
-        assertThat(page.newest("leader").path("challenge").path("name").asText())
+        assertThat(page.newest("leader").path("challenge").path("name").asString())
                 .isEqualTo("other");
     }
 
@@ -372,14 +371,14 @@ class EventsTest {
         var request = api.to("/events")
                 .header(
                         "Authorization",
-                        "Bearer " + TestApi.json(created).path("token").asText());
+                        "Bearer " + TestApi.json(created).path("token").asString());
         HttpClient.newHttpClient()
                 .sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .thenAccept(response -> ended.set(true));
         await().until(() -> !api.pairing.watchers.isEmpty());
 
         api.send(
-                "admin", "DELETE", "/tokens/" + TestApi.json(created).path("id").asText(), "");
+                "admin", "DELETE", "/tokens/" + TestApi.json(created).path("id").asString(), "");
 
         await().untilTrue(ended);
     }

@@ -43,10 +43,10 @@ class HostsTest {
         assertThat(hosts.path("ready").asBoolean()).isTrue();
         assertThat(hosts.path("items")).hasSize(1);
         var row = hosts.path("items").get(0);
-        assertThat(row.path("id").asText()).isEqualTo(FakePairing.SELF.value());
-        assertThat(row.path("status").asText()).isEqualTo("ready");
+        assertThat(row.path("id").asString()).isEqualTo(FakePairing.SELF.value());
+        assertThat(row.path("status").asString()).isEqualTo("ready");
         assertThat(row.path("role").isNull()).isTrue();
-        assertThat(row.path("lastContact").asText()).isEqualTo("1970-01-01T00:00:00Z");
+        assertThat(row.path("lastContact").asString()).isEqualTo("1970-01-01T00:00:00Z");
         assertThat(row.path("cannotUnlink").isNull()).isTrue();
     }
 
@@ -126,8 +126,8 @@ class HostsTest {
         HttpResponse<String> response = api.send("admin", method, dry, "");
         assertThat(response.statusCode()).isEqualTo(200);
         var plan = TestApi.json(response);
-        return plan.path("title").asText() + " "
-                + plan.path("changes").get(0).path("subject").asText();
+        return plan.path("title").asString() + " "
+                + plan.path("changes").get(0).path("subject").asString();
     }
 
     @Test
@@ -137,7 +137,7 @@ class HostsTest {
         var plan = api.send("operator", "DELETE", "/leader?dryRun=true", "");
 
         assertThat(plan.statusCode()).isEqualTo(200);
-        assertThat(TestApi.json(plan).path("refused").path("code").asText()).isEqualTo("has-followers");
+        assertThat(TestApi.json(plan).path("refused").path("code").asString()).isEqualTo("has-followers");
     }
 
     @Test
@@ -166,7 +166,7 @@ class HostsTest {
         assertThat(TestApi.problem(api.send("operator", "POST", path, ""))).isEqualTo("forbidden");
         assertThat(TestApi.json(api.send("admin", "POST", path, ""))
                         .at("/tries/0/endpoint")
-                        .asText())
+                        .asString())
                 .contains("198.51.100.7");
     }
 
@@ -181,7 +181,7 @@ class HostsTest {
                         .get(1)
                         .path("failed")
                         .path("code")
-                        .asText())
+                        .asString())
                 .isEqualTo("peer-unreachable");
         assertThat(TestApi.problem(unknown)).isEqualTo("host-unknown");
     }
@@ -190,8 +190,8 @@ class HostsTest {
     void showsThatAHostMovedAndWhyItCannotBeForgotten() throws Exception {
         var row = TestApi.json(api.get("viewer", "/hosts/" + FakePairing.SELF));
 
-        assertThat(row.path("moved").path("from").get(0).asText()).isEqualTo("192.0.2.6");
-        assertThat(row.path("cannotForget").path("code").asText()).isEqualTo("host-reachable");
+        assertThat(row.path("moved").path("from").get(0).asString()).isEqualTo("192.0.2.6");
+        assertThat(row.path("cannotForget").path("code").asString()).isEqualTo("host-reachable");
     }
 
     @Test
@@ -236,7 +236,7 @@ class HostsTest {
 
         var leader = TestApi.json(started);
         assertThat(leader.path("leading").asBoolean()).isTrue();
-        assertThat(leader.path("token").path("text").asText()).isEqualTo(FakePairing.TOKEN);
+        assertThat(leader.path("token").path("text").asString()).isEqualTo(FakePairing.TOKEN);
         assertThat(leader.path("token").path("leftSeconds").asDouble()).isEqualTo(90.0);
         assertThat(api.pairing.acts).containsExactly("start by operator-token through rest");
     }
@@ -251,7 +251,7 @@ class HostsTest {
         assertThat(api.get("operator", "/leader/token.txt").body()).isEqualTo(FakePairing.TOKEN + "\n");
         assertThat(TestApi.json(api.get("operator", "/leader/token"))
                         .path("text")
-                        .asText())
+                        .asString())
                 .isEqualTo(FakePairing.TOKEN);
     }
 
@@ -272,8 +272,7 @@ class HostsTest {
         assertThat(first.statusCode()).isEqualTo(200);
         assertThat(second.body()).isEqualTo(first.body());
         assertThat(TestApi.json(first).path("group").path("members")).hasSize(1);
-        assertThat(TestApi.json(first).path("slices").fieldNames())
-                .toIterable()
+        assertThat(TestApi.json(first).path("slices").propertyNames())
                 .contains("notes")
                 .doesNotContain("notes-secrets");
     }

@@ -39,7 +39,7 @@ class LinkTest {
         String location = started.headers().firstValue("Location").orElseThrow();
         assertThat(location).isEqualTo("/api/v1/operations/op1");
         assertThat(api.pairing.acts).containsExactly("link pasted");
-        assertThat(TestApi.json(started).path("status").asText()).isEqualTo("pending");
+        assertThat(TestApi.json(started).path("status").asString()).isEqualTo("pending");
         assertThat(TestApi.json(started).path("reason").isNull()).isTrue();
     }
 
@@ -52,7 +52,7 @@ class LinkTest {
 
         HttpResponse<String> ended = response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(ended.statusCode()).isEqualTo(200);
-        assertThat(TestApi.json(ended).path("status").asText()).isEqualTo("completed");
+        assertThat(TestApi.json(ended).path("status").asString()).isEqualTo("completed");
         assertThat(api.pairing.watchers).isEmpty();
     }
 
@@ -93,7 +93,7 @@ class LinkTest {
 
         var all = TestApi.json(api.get("viewer", "/link")).path("operations");
 
-        assertThat(all).extracting(one -> one.path("id").asText()).containsExactly("op2", "op1");
-        assertThat(all.path(1).path("status").asText()).isEqualTo("failed");
+        assertThat(all).extracting(one -> one.path("id").asString()).containsExactly("op2", "op1");
+        assertThat(all.path(1).path("status").asString()).isEqualTo("failed");
     }
 }

@@ -3,8 +3,6 @@ package org.bowline.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests routes that another module registers. */
 class ModuleRoutesTest {
@@ -103,8 +103,8 @@ class ModuleRoutesTest {
         HttpResponse<String> refused = send("operator", "PUT", "/notes/1");
 
         assertThat(TestApi.problem(refused)).isEqualTo("note-locked");
-        assertThat(TestApi.json(refused).path("fix").asText()).isEqualTo("Unlock it.");
-        assertThat(TestApi.json(refused).path("detail").asText()).isEqualTo("operator-token");
+        assertThat(TestApi.json(refused).path("fix").asString()).isEqualTo("Unlock it.");
+        assertThat(TestApi.json(refused).path("detail").asString()).isEqualTo("operator-token");
     }
 
     @Test
@@ -125,7 +125,7 @@ class ModuleRoutesTest {
         JsonNode document = TestApi.json(api.send(api.to("/openapi.json")));
         api.remove(notes);
 
-        assertThat(document.at("/paths/~1notes~1{id}/put/x-bowline-role").asText())
+        assertThat(document.at("/paths/~1notes~1{id}/put/x-bowline-role").asString())
                 .isEqualTo("operator");
         assertThat(document.at("/components/schemas/NotesDraft/required")).hasToString("[\"text\"]");
         assertThat(api.send(api.to("/openapi.json")).body()).doesNotContain("notes", "Notes");

@@ -1,38 +1,38 @@
 package org.bowline.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Validates JSON against the schemas of an OpenAPI document. An undocumented field is an error. Thread-safe. */
 final class OpenApiSchemas {
     private static final String DOCUMENT_URI = "urn:bowline:openapi";
 
     private final JsonNode document;
-    private final JsonSchemaFactory factory;
-    private final Map<String, JsonSchema> known = new ConcurrentHashMap<>();
+    private final SchemaRegistry registry;
+    private final Map<String, Schema> known = new ConcurrentHashMap<>();
 
     OpenApiSchemas(JsonNode document) {
         this.document = document;
         close(document);
         Map<String, String> documents = Map.of(DOCUMENT_URI, document.toString());
-        factory = JsonSchemaFactory.getInstance(
-                SpecVersion.VersionFlag.V202012,
-                builder -> builder.schemaLoaders(loaders -> loaders.schemas(documents)));
+        var config =
+                SchemaRegistryConfig.builder().formatAssertionsEnabled(true).build();
+        registry = SchemaRegistry.withDefaultDialect(
+                SpecificationVersion.DRAFT_2020_12,
+                builder -> builder.schemas(documents).schemaRegistryConfig(config));
     }
 
     /** Forbids additional properties in every object schema that declares properties. */
     private static void close(JsonNode node) {
         node.forEach(OpenApiSchemas::close);
-        boolean named = node.path("type").asText().equals("object") && node.has("properties");
+        boolean named = node.path("type").asString("").equals("object") && node.has("properties");
         if (named && !node.has("additionalProperties")) {
             ((ObjectNode) node).put("additionalProperties", false);
         }
@@ -50,18 +50,16 @@ final class OpenApiSchemas {
      * @param description describes the value in the failure message
      */
     void check(String at, JsonNode value, String description) {
-        Set<ValidationMessage> errors = known.computeIfAbsent(at, this::schema).validate(value);
+        var errors = known.computeIfAbsent(at, this::schema).validate(value);
         if (!errors.isEmpty()) {
             throw new AssertionError(errors + " in " + description);
         }
     }
 
-    private JsonSchema schema(String at) {
+    private Schema schema(String at) {
         if (document.at(at).isMissingNode()) {
             throw new AssertionError("The document has no " + at);
         }
-        SchemaValidatorsConfig config =
-                SchemaValidatorsConfig.builder().formatAssertionsEnabled(true).build();
-        return factory.getSchema(SchemaLocation.of(DOCUMENT_URI + "#" + at), config);
+        return registry.getSchema(SchemaLocation.of(DOCUMENT_URI + "#" + at));
     }
 }

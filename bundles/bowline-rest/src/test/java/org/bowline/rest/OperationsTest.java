@@ -46,10 +46,10 @@ class OperationsTest {
     void listsTheOperationsOfAllModulesNewestFirst() throws Exception {
         var all = TestApi.json(api.get("viewer", "/operations")).path("items");
 
-        assertThat(all).extracting(one -> one.path("id").asText()).containsExactly("b", "a");
+        assertThat(all).extracting(one -> one.path("id").asString()).containsExactly("b", "a");
         assertThat(all.path(0).path("ended").isNull()).isTrue();
-        assertThat(all.path(0).path("steps").path(0).path("status").asText()).isEqualTo("in-progress");
-        assertThat(all.path(1).path("reason").path("detail").asText()).isEqualTo("beta went back");
+        assertThat(all.path(0).path("steps").path(0).path("status").asString()).isEqualTo("in-progress");
+        assertThat(all.path(1).path("reason").path("detail").asString()).isEqualTo("beta went back");
     }
 
     @Test
@@ -64,7 +64,7 @@ class OperationsTest {
             api.operations.setStatus("b", target, "");
 
             var now = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
-            assertThat(now.path("status").asText()).isEqualTo(target.name().toLowerCase());
+            assertThat(now.path("status").asString()).isEqualTo(target.name().toLowerCase());
             assertThat(api.operations.watchers).isEmpty();
         }
     }
@@ -106,7 +106,7 @@ class OperationsTest {
         api.work.providers = List.of(stopped, next);
 
         var now = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
-        assertThat(now.path("status").asText()).isEqualTo("completed");
+        assertThat(now.path("status").asString()).isEqualTo("completed");
     }
 
     private static Operations provider(Supplier<List<Operation>> operations) {

@@ -2,7 +2,6 @@ package org.bowline.rest;
 
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.bowline.spi.rest.ApiJson;
+import tools.jackson.databind.JsonNode;
 
 /** Collects the lines that a client has received from the event stream. */
 final class ReceivedEvents {

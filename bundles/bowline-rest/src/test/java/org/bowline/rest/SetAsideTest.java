@@ -75,10 +75,10 @@ class SetAsideTest {
         var items = TestApi.json(api.get("admin", "/group/aside")).at("/items/0/items");
 
         assertThat(items).hasSize(3);
-        assertThat(items.at("/0/value/name").asText()).isEqualTo("hidden-from-viewers");
-        assertThat(items.at("/0/actor/name").asText()).isEqualTo("ann");
-        assertThat(items.at("/1/value").asText()).isEqualTo("not json");
-        assertThat(items.at("/2/what").asText()).isEqualTo("expelled");
+        assertThat(items.at("/0/value/name").asString()).isEqualTo("hidden-from-viewers");
+        assertThat(items.at("/0/actor/name").asString()).isEqualTo("ann");
+        assertThat(items.at("/1/value").asString()).isEqualTo("not json");
+        assertThat(items.at("/2/what").asString()).isEqualTo("expelled");
         assertThat(items.at("/2/value").isNull()).isTrue();
     }
 
@@ -122,8 +122,8 @@ class SetAsideTest {
     void aDryRunShowsWhatWouldBeDeleted() throws Exception {
         var plan = api.send("admin", "DELETE", "/group/aside/first?dryRun=true", "");
 
-        assertThat(TestApi.json(plan).at("/changes/0/subject").asText()).isEqualTo("edge-1");
-        assertThat(TestApi.json(plan).at("/changes/0/what").asText()).contains("3 changes");
+        assertThat(TestApi.json(plan).at("/changes/0/subject").asString()).isEqualTo("edge-1");
+        assertThat(TestApi.json(plan).at("/changes/0/what").asString()).contains("3 changes");
         assertThat(api.group.asides).hasSize(1);
         assertThat(api.audit.events()).isEmpty();
     }

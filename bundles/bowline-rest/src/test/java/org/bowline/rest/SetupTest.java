@@ -40,7 +40,7 @@ class SetupTest {
         try (TestApi api = fresh()) {
             api.access.banner("Authorized staff only.");
 
-            assertThat(TestApi.json(api.send(api.to("/setup"))).path("banner").asText())
+            assertThat(TestApi.json(api.send(api.to("/setup"))).path("banner").asString())
                     .isEqualTo("Authorized staff only.");
         }
     }
@@ -50,8 +50,8 @@ class SetupTest {
         try (TestApi api = fresh()) {
             var before = TestApi.json(api.send(api.to("/setup")));
             assertThat(before.path("needed").asBoolean()).isTrue();
-            assertThat(before.path("host").path("name").asText()).isEqualTo("edge-1");
-            assertThat(before.path("host").path("id").asText())
+            assertThat(before.path("host").path("name").asString()).isEqualTo("edge-1");
+            assertThat(before.path("host").path("id").asString())
                     .isEqualTo(api.identity.id().value());
             String typed = code().toUpperCase().replace("-", " ");
 

@@ -50,7 +50,7 @@ class SignInTest {
     private void signIn() throws Exception {
         HttpResponse<String> response = post("/session", ANN);
         assertThat(response.statusCode()).isEqualTo(200);
-        csrf = TestApi.json(response).path("csrf").asText();
+        csrf = TestApi.json(response).path("csrf").asString();
         cookie = response.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
     }
 
@@ -74,14 +74,14 @@ class SignInTest {
                 .contains("Path=/")
                 .doesNotContain("Domain")
                 .doesNotContain("Expires");
-        assertThat(TestApi.json(response).path("user").asText()).isEqualTo("ann");
-        assertThat(TestApi.json(response).path("role").asText()).isEqualTo("admin");
+        assertThat(TestApi.json(response).path("user").asString()).isEqualTo("ann");
+        assertThat(TestApi.json(response).path("role").asString()).isEqualTo("admin");
     }
 
     @Test
     void staysSignedInUntilSignedOut() throws Exception {
         signIn();
-        assertThat(TestApi.json(api.send(page("/session"))).path("csrf").asText())
+        assertThat(TestApi.json(api.send(page("/session"))).path("csrf").asString())
                 .isEqualTo(csrf);
 
         api.send(page("/session").header("X-Bowline-Csrf", csrf).DELETE());
@@ -268,7 +268,7 @@ class SignInTest {
     @Test
     void createsATokenThatIsShownOnceAndExpires() throws Exception {
         var created = api.send("admin", "POST", "/tokens", "{\"name\":\"backup\",\"role\":\"viewer\",\"days\":1}");
-        String text = TestApi.json(created).path("token").asText();
+        String text = TestApi.json(created).path("token").asString();
         var request = api.to("/hosts").header("Authorization", "Bearer " + text);
 
         assertThat(created.statusCode()).isEqualTo(201);
@@ -283,7 +283,7 @@ class SignInTest {
     void tokensSurviveAClockThatWasTemporarilyAhead() throws Exception {
         String body = "{\"name\":\"backup\",\"role\":\"viewer\",\"days\":1}";
         var created = api.send("admin", "POST", "/tokens", body);
-        String text = TestApi.json(created).path("token").asText();
+        String text = TestApi.json(created).path("token").asString();
         api.access.pass(Duration.ofDays(9));
         api.send("admin", "POST", "/tokens", body);
 
@@ -296,8 +296,8 @@ class SignInTest {
     @Test
     void revokesAToken() throws Exception {
         var created = api.send("admin", "POST", "/tokens", "{\"name\":\"ci\",\"role\":\"admin\"}");
-        String text = TestApi.json(created).path("token").asText();
-        String id = TestApi.json(created).path("id").asText();
+        String text = TestApi.json(created).path("token").asString();
+        String id = TestApi.json(created).path("id").asString();
 
         assertThat(api.send("admin", "DELETE", "/tokens/" + id, "").statusCode())
                 .isEqualTo(204);

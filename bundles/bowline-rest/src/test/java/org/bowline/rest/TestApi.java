@@ -1,6 +1,5 @@
 package org.bowline.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.servlet.DispatcherType;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -53,6 +52,7 @@ import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import tools.jackson.databind.JsonNode;
 
 /** Runs this module in a real Jetty on a loopback port, with in-memory fakes for all other modules. */
 public final class TestApi implements AutoCloseable {
@@ -243,7 +243,7 @@ public final class TestApi implements AutoCloseable {
         if (problem.path("status").asInt() != response.statusCode()) {
             throw new AssertionError("status differs: " + response.body());
         }
-        return problem.path("type").asText().replace("urn:bowline:problem:", "");
+        return problem.path("type").asString().replace("urn:bowline:problem:", "");
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.bowline.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that the pairing token contains the address at which the browser reached this host. */
 class TokenAddressTest {
@@ -47,7 +47,7 @@ class TokenAddressTest {
 
     private String tokenAddress(String host, String path, String pointer) throws Exception {
         var response = api.send(api.as("operator", path).header("Host", host));
-        return TestApi.json(response).at(pointer + "/addresses/0").asText();
+        return TestApi.json(response).at(pointer + "/addresses/0").asString();
     }
 
     @Test
@@ -55,7 +55,7 @@ class TokenAddressTest {
         for (String path : new String[] {"/leader", "/leader/takeover"}) {
             var started = api.send(
                     api.as("admin", path).header("Host", "192.0.2.7:5080").method("POST", BodyPublishers.noBody()));
-            assertThat(TestApi.json(started).at("/token/addresses/0").asText())
+            assertThat(TestApi.json(started).at("/token/addresses/0").asString())
                     .as(path)
                     .isEqualTo("192.0.2.7");
         }
@@ -65,11 +65,11 @@ class TokenAddressTest {
     void eventsUseEachClientsAddressAndViewersSeeNoToken() throws Exception {
         assertThat(snapshot("operator", "192.0.2.7")
                         .at("/leader/token/addresses/0")
-                        .asText())
+                        .asString())
                 .isEqualTo("192.0.2.7");
         assertThat(snapshot("operator", "localhost")
                         .at("/leader/token/addresses/0")
-                        .asText())
+                        .asString())
                 .isEqualTo("127.0.0.1");
         assertThat(snapshot("viewer", "192.0.2.7").at("/leader/token").isNull()).isTrue();
     }

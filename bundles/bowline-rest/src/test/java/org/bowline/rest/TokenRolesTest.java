@@ -31,7 +31,7 @@ class TokenRolesTest {
     @Test
     void aMetricsTokenReadsOnlyTheMetrics() throws Exception {
         var created = api.send("admin", "POST", "/tokens", "{\"name\":\"scraper\",\"role\":\"metrics\"}");
-        String bearer = "Bearer " + TestApi.json(created).path("token").asText();
+        String bearer = "Bearer " + TestApi.json(created).path("token").asString();
 
         api.add(new ModuleRoutesTest.Notes());
 

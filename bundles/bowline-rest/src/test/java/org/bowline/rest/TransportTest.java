@@ -2,7 +2,6 @@ package org.bowline.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class TransportTest {
     private static final Actor ADMIN = new Actor("admin-token", "rest");
@@ -38,11 +38,11 @@ class TransportTest {
 
         JsonNode view = TestApi.json(api.get("viewer", "/link/transport"));
 
-        assertThat(view.path("preferred").asText()).isEqualTo("tls");
-        assertThat(view.path("offered")).extracting(JsonNode::asText).containsExactly("ssh", "tls");
+        assertThat(view.path("preferred").asString()).isEqualTo("tls");
+        assertThat(view.path("offered")).extracting(JsonNode::asString).containsExactly("ssh", "tls");
         JsonNode host = view.path("hosts").get(0);
-        assertThat(host.path("host").asText()).isEqualTo(FakePairing.OTHER.value());
-        assertThat(host.path("transports")).extracting(JsonNode::asText).containsExactly("ssh", "tls");
+        assertThat(host.path("host").asString()).isEqualTo(FakePairing.OTHER.value());
+        assertThat(host.path("transports")).extracting(JsonNode::asString).containsExactly("ssh", "tls");
     }
 
     @Test
@@ -50,7 +50,7 @@ class TransportTest {
         HttpResponse<String> changed = prefer("{\"preferred\":\"ssh\"}");
 
         assertThat(changed.statusCode()).isEqualTo(200);
-        assertThat(TestApi.json(changed).path("preferred").asText()).isEqualTo("ssh");
+        assertThat(TestApi.json(changed).path("preferred").asString()).isEqualTo("ssh");
         assertThat(api.transports.offered).containsExactly("ssh", "tls");
         assertThat(api.audit.events())
                 .containsExactly(AuditEvent.done(ADMIN, "transport.prefer", "", "ssh, previously tls"));
@@ -70,7 +70,7 @@ class TransportTest {
         HttpResponse<String> refused = prefer("{\"preferred\":\"ssh\"}");
 
         assertThat(TestApi.problem(refused)).isEqualTo("setting-in-file");
-        assertThat(TestApi.json(refused).path("fix").asText()).contains("etc/bowline.yaml");
+        assertThat(TestApi.json(refused).path("fix").asString()).contains("etc/bowline.yaml");
         assertThat(api.audit.events()).extracting(AuditEvent::cause).containsExactly("setting-in-file");
         assertThat(api.audit.events().get(0).detail()).contains("tls");
     }

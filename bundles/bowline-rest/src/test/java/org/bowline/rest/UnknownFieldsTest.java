@@ -85,7 +85,7 @@ class UnknownFieldsTest {
     private static void assertRefused(HttpResponse<String> response, String name) throws Exception {
         assertThat(response.statusCode()).as("%s", response.request()).isEqualTo(400);
         assertThat(TestApi.problem(response)).isEqualTo("request-invalid");
-        assertThat(TestApi.json(response).path("detail").asText())
+        assertThat(TestApi.json(response).path("detail").asString())
                 .as("%s", response.request())
                 .contains('"' + name + '"');
     }

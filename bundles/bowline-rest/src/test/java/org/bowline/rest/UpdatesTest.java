@@ -46,20 +46,20 @@ class UpdatesTest {
     void showsReleasesAndTheVersionsOnEachHost() throws Exception {
         var view = TestApi.json(api.get("viewer", "/updates"));
 
-        assertThat(view.at("/releases/0/signedBy").asText()).isEqualTo("acme");
+        assertThat(view.at("/releases/0/signedBy").asString()).isEqualTo("acme");
         assertThat(view.at("/releases/0/refused").isNull()).isTrue();
-        assertThat(view.at("/releases/0/parts/0/grade").asText()).isEqualTo("hot");
-        assertThat(view.at("/releases/1/refused/code").asText()).isEqualTo("release-unsigned");
+        assertThat(view.at("/releases/0/parts/0/grade").asString()).isEqualTo("hot");
+        assertThat(view.at("/releases/1/refused/code").asString()).isEqualTo("release-unsigned");
         assertThat(view.path("rollout").isNull()).isTrue();
         assertThat(view.at("/hosts/1/upToDate").asBoolean(true)).isFalse();
-        assertThat(view.at("/hosts/1/beyond/bowline-content").asText()).isEqualTo("0.1.1");
+        assertThat(view.at("/hosts/1/beyond/bowline-content").asString()).isEqualTo("0.1.1");
     }
 
     @Test
     void showsOneReleaseByItsDigest() throws Exception {
         var release = TestApi.json(api.get("viewer", "/updates/" + FakeUpdates.RELEASE));
 
-        assertThat(release.path("version").asText()).isEqualTo("0.1.1");
+        assertThat(release.path("version").asString()).isEqualTo("0.1.1");
         String other = "/updates/sha256:" + "0c".repeat(32);
         assertThat(TestApi.problem(api.get("viewer", other))).isEqualTo("content-unknown");
         assertThat(TestApi.problem(api.get("viewer", "/updates/sha256:0c"))).isEqualTo("content-digest-invalid");
@@ -70,15 +70,15 @@ class UpdatesTest {
         var started = api.send("deployer", "POST", "/updates", REQUEST);
 
         assertThat(started.statusCode()).isEqualTo(202);
-        assertThat(TestApi.json(started).path("id").asText()).isEqualTo("r1");
+        assertThat(TestApi.json(started).path("id").asString()).isEqualTo("r1");
         assertThat(started.headers().firstValue("Location")).hasValue("/api/v1/operations/r1");
         assertThat(api.updates.acts).containsExactly("start by deployer-token through rest");
         var rollout = api.get("viewer", "/updates/r1");
-        assertThat(TestApi.json(rollout).at("/lanes/0/state").asText()).isEqualTo("staging");
+        assertThat(TestApi.json(rollout).at("/lanes/0/state").asString()).isEqualTo("staging");
         assertThat(api.get("viewer", "/updates/rollout").body()).isEqualTo(rollout.body());
         assertThat(TestApi.json(api.get("viewer", "/updates"))
                         .at("/history/0/title")
-                        .asText())
+                        .asString())
                 .isEqualTo("bowline 0.1.1");
     }
 
@@ -98,15 +98,15 @@ class UpdatesTest {
         var plan = api.send("deployer", "POST", "/updates?dryRun=true", REQUEST);
 
         assertThat(plan.statusCode()).isEqualTo(200);
-        assertThat(TestApi.json(plan).at("/changes/0/subject").asText()).isEqualTo("Canary");
-        assertThat(TestApi.json(plan).at("/changes/1/note").asText()).isEqualTo("The leader updates last");
+        assertThat(TestApi.json(plan).at("/changes/0/subject").asString()).isEqualTo("Canary");
+        assertThat(TestApi.json(plan).at("/changes/1/note").asString()).isEqualTo("The leader updates last");
         assertThat(api.updates.acts).isEmpty();
     }
 
     @Test
     void startsARolloutOnlyIfTheFingerprintMatches() throws Exception {
         var plan = api.send("deployer", "POST", "/updates?dryRun=true", REQUEST);
-        String fingerprint = TestApi.json(plan).path("fingerprint").asText();
+        String fingerprint = TestApi.json(plan).path("fingerprint").asString();
 
         assertThat(TestApi.problem(api.send("deployer", "POST", "/updates?plan=other", REQUEST)))
                 .contains("plan-changed");
@@ -169,7 +169,7 @@ class UpdatesTest {
 
         var plan = api.send("deployer", "POST", "/updates/r1/rollback?dryRun=true", "");
 
-        assertThat(TestApi.json(plan).at("/refused/code").asText()).isEqualTo("no-way-back");
+        assertThat(TestApi.json(plan).at("/refused/code").asString()).isEqualTo("no-way-back");
         assertThat(api.updates.acts).isEmpty();
     }
 
@@ -187,8 +187,8 @@ class UpdatesTest {
                 Instant.EPOCH);
 
         var ended = TestApi.json(response.get(AwaitDefaults.LIMIT.toSeconds(), TimeUnit.SECONDS));
-        assertThat(ended.path("state").asText()).isEqualTo("stopped");
-        assertThat(ended.at("/lanes/0/reason").asText()).contains("threw in activate");
+        assertThat(ended.path("state").asString()).isEqualTo("stopped");
+        assertThat(ended.at("/lanes/0/reason").asString()).contains("threw in activate");
         assertThat(api.updates.watchers).isEmpty();
     }
 
@@ -207,7 +207,7 @@ class UpdatesTest {
         assertThat(frozen.statusCode()).isEqualTo(204);
         assertThat(TestApi.json(api.get("viewer", "/updates"))
                         .at("/frozen/reason")
-                        .asText())
+                        .asString())
                 .isEqualTo("Audit week");
 
         var allowed = api.send("admin", "DELETE", "/updates/freeze", "");
@@ -221,7 +221,7 @@ class UpdatesTest {
         var here = api.get("viewer", "/hosts/" + FakePairing.SELF + "/bundles");
         var unreachable = api.get("viewer", "/hosts/" + FakePairing.OTHER + "/bundles");
 
-        assertThat(TestApi.json(here).at("/bundles/1/components/0/reason").asText())
+        assertThat(TestApi.json(here).at("/bundles/1/components/0/reason").asString())
                 .isEqualTo("IOException: disk full");
         assertThat(TestApi.problem(unreachable)).isEqualTo("peer-unreachable");
     }

@@ -3,7 +3,6 @@ package org.bowline.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class UsersTest {
     private static final String OLD = "long enough it is";
@@ -44,7 +44,7 @@ class UsersTest {
         HttpRequest.Builder to(String path) {
             return api.to(path)
                     .header("Cookie", cookie)
-                    .header("X-Bowline-Csrf", session.path("csrf").asText());
+                    .header("X-Bowline-Csrf", session.path("csrf").asString());
         }
 
         boolean isSignedIn() throws Exception {
@@ -89,10 +89,10 @@ class UsersTest {
     void aUserHasTheRightsOfTheirRole() throws Exception {
         Tab bob = new Tab(signIn("bob", OLD));
 
-        assertThat(bob.session.path("role").asText()).isEqualTo("operator");
+        assertThat(bob.session.path("role").asString()).isEqualTo("operator");
         assertThat(TestApi.problem(api.send(bob.to("/users")))).isEqualTo("forbidden");
         var listed = api.get("admin", "/users");
-        assertThat(TestApi.json(listed).findValuesAsText("scope")).containsExactly("file", "host");
+        assertThat(TestApi.json(listed).findValuesAsString("scope")).containsExactly("file", "host");
         assertThat(listed.body()).doesNotContain("hash");
     }
 
@@ -165,9 +165,9 @@ class UsersTest {
     void anAdminListsSessionsAndEndsOne() throws Exception {
         Tab first = new Tab(signIn("bob", OLD));
         Tab second = new Tab(signIn("bob", OLD));
-        String id = first.session.path("id").asText();
-        assertThat(TestApi.json(api.get("admin", "/sessions")).findValuesAsText("id"))
-                .containsExactly(id, second.session.path("id").asText());
+        String id = first.session.path("id").asString();
+        assertThat(TestApi.json(api.get("admin", "/sessions")).findValuesAsString("id"))
+                .containsExactly(id, second.session.path("id").asString());
 
         assertThat(admin("DELETE", "/sessions/" + id, Map.of())).isEmpty();
 

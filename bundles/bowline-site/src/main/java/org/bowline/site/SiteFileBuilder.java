@@ -1,8 +1,5 @@
 package org.bowline.site;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,6 +20,9 @@ import org.bowline.site.file.SiteTemplate;
 import org.bowline.site.file.Variable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Collects the parts of an exported site file. Only values that differ from their defaults are kept. Not thread-safe.
@@ -113,11 +113,11 @@ final class SiteFileBuilder {
     private JsonNode parameterValue(ClusterParameter parameter, String value) {
         Variable.Type type = LOCAL_PARAMETERS.get(parameter.name());
         if (type != null) {
-            return file.textNode(variable(parameter.name(), parameter.label() + ", such as " + value, type));
+            return file.stringNode(variable(parameter.name(), parameter.label() + ", such as " + value, type));
         }
         return parameter.flag()
                 ? file.booleanNode(Boolean.parseBoolean(value))
-                : file.textNode(SiteTemplate.escape(value));
+                : file.stringNode(SiteTemplate.escape(value));
     }
 
     void addApplication(Deployments.Installed application, Deployments.Export export) throws IOException {
@@ -135,7 +135,7 @@ final class SiteFileBuilder {
         JsonNode values = Pointers.mapTexts(exported, (pointer, text) -> {
             String place = application.name() + ": " + Pointers.toPath(pointer);
             boolean secret = text.equals(Settings.MASK);
-            return file.textNode(secret ? variable(place, place, Variable.Type.SECRET) : SiteTemplate.escape(text));
+            return file.stringNode(secret ? variable(place, place, Variable.Type.SECRET) : SiteTemplate.escape(text));
         });
         if (!values.isEmpty()) {
             entry.set("values", values);
@@ -164,7 +164,7 @@ final class SiteFileBuilder {
     }
 
     String toYaml() {
-        ObjectNode used = file.deepCopy().removeIf(section -> section.isContainerNode() && section.isEmpty());
+        ObjectNode used = file.deepCopy().removeIf(section -> section.isContainer() && section.isEmpty());
         DumperOptions options = new DumperOptions();
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
         options.setIndicatorIndent(2);

@@ -2,7 +2,6 @@ package org.bowline.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Map;
 import org.bowline.api.settings.Settings;
@@ -11,6 +10,7 @@ import org.bowline.site.file.SiteDefinition;
 import org.bowline.site.file.SiteTemplate;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.ObjectMapper;
 
 class SiteFileBuilderTest {
     @Test

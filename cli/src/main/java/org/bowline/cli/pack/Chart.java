@@ -2,9 +2,6 @@ package org.bowline.cli.pack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,9 +24,13 @@ import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.archive.TarReader;
+import org.bowline.base.json.Json;
 import org.bowline.base.json.StrictJson;
 import org.bowline.base.yaml.YamlException;
 import org.bowline.cli.CliException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Turns the source of an application into a chart archive, and finds the chart's images. Calls block on Helm. */
 final class Chart {
@@ -97,11 +98,11 @@ final class Chart {
 
     /** Returns the name in lower case. Helm allows capitals, but image names do not. */
     String name() {
-        return metadata.path("name").asText().toLowerCase(Locale.ROOT);
+        return metadata.path("name").asString("").toLowerCase(Locale.ROOT);
     }
 
     String version() {
-        return metadata.path("version").asText();
+        return metadata.path("version").asString("");
     }
 
     private Path pull(String source, Function<String, RegistryClient> clients) throws IOException {
@@ -113,7 +114,7 @@ final class Chart {
         RegistryClient client = clients.apply(parts[0]);
         JsonNode layers = client.manifest(parts[1]).json().path("layers");
         for (int i = 0; i < layers.size(); i++) {
-            if (layers.get(i).path("mediaType").asText().equals(LAYER_TYPE)) {
+            if (layers.get(i).path("mediaType").asString("").equals(LAYER_TYPE)) {
                 return client.layer(reference, layers, i);
             }
         }
@@ -213,14 +214,14 @@ final class Chart {
     }
 
     private static List<String> annotatedImages(JsonNode chart, String annotation, String file) throws CliException {
-        return documents(chart.path("annotations").path(annotation).asText(""), annotation + " in " + file).stream()
-                .flatMap(list -> list.findValuesAsText("image").stream())
+        return documents(chart.path("annotations").path(annotation).asString(""), annotation + " in " + file).stream()
+                .flatMap(list -> list.findValuesAsString("image").stream())
                 .toList();
     }
 
     /** Helm has accepted the chart, so a text that cannot be read here must not prevent packing it. */
     private static void addOptional(OptionalImages optional, JsonNode chart, String values) {
-        String name = chart.path("name").asText();
+        String name = chart.path("name").asString("");
         try {
             documents(values, "values.yaml").forEach(document -> optional.addValues(chart, document));
             for (String annotation : List.of("images", "artifacthub.io/images")) {
@@ -250,8 +251,8 @@ final class Chart {
 
     private static JsonNode schema(byte[] json) throws CliException {
         try {
-            return new ObjectMapper().readTree(json);
-        } catch (IOException e) {
+            return Json.MAPPER.readTree(json);
+        } catch (JacksonException e) {
             throw CliException.preconditionFailed("values.schema.json is invalid: " + e.getMessage(), "Fix the chart");
         }
     }
@@ -264,10 +265,10 @@ final class Chart {
             addPlaceholders(field, nested);
             if (!nested.isEmpty()) {
                 values.set(property.getKey(), nested);
-            } else if (field.path("type").asText("string").equals("string")
-                    && (field.path("x-generate").asBoolean()
-                            || field.path("writeOnly").asBoolean()
-                            || field.path("format").asText().equals("password"))) {
+            } else if (field.path("type").asString("string").equals("string")
+                    && (field.path("x-generate").asBoolean(false)
+                            || field.path("writeOnly").asBoolean(false)
+                            || field.path("format").asString("").equals("password"))) {
                 values.put(property.getKey(), SECRET_PLACEHOLDER);
             }
         });

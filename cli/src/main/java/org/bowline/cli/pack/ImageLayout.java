@@ -1,7 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.StrictJson;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Collects images, and writes them as an OCI Image Layout (image-spec 1.1). Not thread-safe. */
 final class ImageLayout {

@@ -1,6 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.base.application.Manifests;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the images that a chart names, whether or not its default values use them. There is no standard for that, so
@@ -40,19 +40,19 @@ final class OptionalImages {
      */
     void addValues(JsonNode chart, JsonNode values) {
         addValues(
-                chart.path("name").asText() + ": ",
+                chart.path("name").asString("") + ": ",
                 values,
-                chart.path("appVersion").asText(""));
+                chart.path("appVersion").asString(""));
     }
 
     private void addValues(String prefix, JsonNode values, String defaultTag) {
         values.forEachEntry((key, value) -> {
             boolean inImage = (prefix + key).toLowerCase(Locale.ROOT).contains("image");
-            if (inImage && value.path("repository").isTextual()) {
-                boolean guessed = value.path("tag").asText("").isEmpty();
+            if (inImage && value.path("repository").isString()) {
+                boolean guessed = value.path("tag").asString("").isEmpty();
                 add(guessed ? guesses : sources, reference(value, defaultTag), prefix + key);
-            } else if (key.matches("(?i).*image") && value.asText("").contains(":")) {
-                add(value.asText(), prefix + key);
+            } else if (key.matches("(?i).*image") && value.asString("").contains(":")) {
+                add(value.asString(""), prefix + key);
             } else {
                 addValues(prefix + key + ".", value, defaultTag);
             }
@@ -60,11 +60,11 @@ final class OptionalImages {
     }
 
     private static String reference(JsonNode image, String defaultTag) {
-        String registry = image.path("registry").asText("");
-        String tag = image.path("tag").asText("");
-        String digest = image.path("digest").asText("");
+        String registry = image.path("registry").asString("");
+        String tag = image.path("tag").asString("");
+        String digest = image.path("digest").asString("");
         return (registry.isEmpty() ? "" : registry + "/")
-                + image.path("repository").asText()
+                + image.path("repository").asString("")
                 + (digest.isEmpty() ? ":" + (tag.isEmpty() ? defaultTag : tag) : "@" + digest);
     }
 

@@ -1,8 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +31,9 @@ import org.bowline.site.file.SiteDefinition.SharedSetting;
 import org.bowline.site.file.SiteFileException;
 import org.bowline.site.file.SiteTemplate;
 import org.bowline.site.file.Variable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code bowline pack site.yaml}: checks a site file, and packs it with everything that it refers to. */
 final class PackSite {
@@ -95,8 +95,8 @@ final class PackSite {
     void run(PrintStream out) throws IOException {
         Destinations sites = Destinations.read(options.have);
         SiteDefinition example = checkFile();
-        String name = file.json().path("name").asText();
-        long version = file.json().path("version").asLong();
+        String name = file.json().path("name").asString("");
+        long version = file.json().path("version").asLong(0);
         String suffix = options.have.isEmpty() ? ".site.tar" : ".update.site.tar";
         Path target = options.output != null ? options.output : options.line.output(name + "-" + version + suffix);
         try (Workspace workspace = new Workspace(target)) {
@@ -149,7 +149,7 @@ final class PackSite {
         JsonNode applications = file.json().path("applications");
         for (int i = 0; i < applications.size(); i++) {
             ObjectNode entry = (ObjectNode) applications.get(i);
-            if (entry.path("values").isTextual()) {
+            if (entry.path("values").isString()) {
                 file.check(
                         "/applications/" + i + "/values",
                         () -> entry.set("values", file.include(input(entry.path("values")))));
@@ -168,7 +168,7 @@ final class PackSite {
         setting.values().forEach((field, values) -> {
             String pointer = Pointers.child(Pointers.child("/settings", setting.pid()), field);
             boolean isSet =
-                    !values.isEmpty() || !file.json().at(pointer).asText("").isEmpty(); // a variable can be empty
+                    !values.isEmpty() || !file.json().at(pointer).asString("").isEmpty(); // a variable can be empty
             boolean fromSecret = setting.secrets().containsKey(field);
             Optional<Boolean> secret = schema.isSecret(setting.pid(), field);
             if (!fromSecret && values.stream().anyMatch(URL_WITH_PASSWORD.asPredicate())) {
@@ -186,7 +186,7 @@ final class PackSite {
 
     /** Returns a copy of the site file in which digests replace the paths. */
     private JsonNode addParts(SiteDefinition example, SiteParts parts, Workspace workspace) throws IOException {
-        ObjectNode definition = file.json().deepCopy();
+        ObjectNode definition = file.json().deepCopy().asObject();
         for (int i = 0; i < example.releases().size(); i++) {
             int index = i;
             ArrayNode releases = definition.withArrayProperty("releases");
@@ -223,7 +223,7 @@ final class PackSite {
     }
 
     private Path input(JsonNode path) throws CliException {
-        return options.line.input(file.resolve(path.asText()).toString());
+        return options.line.input(file.resolve(path.asString("")).toString());
     }
 
     private Path release(JsonNode path) throws IOException {

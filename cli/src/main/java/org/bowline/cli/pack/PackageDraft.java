@@ -1,8 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +25,9 @@ import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.StrictJson;
 import org.bowline.cli.pack.RegistryClient.Resolved;
 import org.bowline.cli.pack.RegistryClient.Variant;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Collects the blobs of a package, and leaves out the layers that the site has. Not thread-safe. */
 final class PackageDraft {
@@ -68,7 +68,8 @@ final class PackageDraft {
                     && image.variants().stream()
                             .flatMap(variant ->
                                     variant.manifest().json().path("layers").valueStream())
-                            .allMatch(layer -> layer.path("mediaType").asText().matches(".*\\.tar([.+]gzip)?"))) {
+                            .allMatch(layer ->
+                                    layer.path("mediaType").asString("").matches(".*\\.tar([.+]gzip)?"))) {
                 return addUncompressed(image);
             }
             log.println("Warning: " + image.name() + " stays compressed, because "
@@ -82,7 +83,7 @@ final class PackageDraft {
                     addLayer(layer, image.client().layer(image.name(), manifest.path("layers"), i));
                 }
             }
-            add(manifest.at("/config/mediaType").asText(), variant.config());
+            add(manifest.at("/config/mediaType").asString(""), variant.config());
             add(variant.manifest().mediaType(), variant.manifest().bytes());
         }
         return add(image.root().mediaType(), image.root().bytes()).digest();
@@ -109,7 +110,7 @@ final class PackageDraft {
             if (!variant.platform().isObject()) {
                 return added.digest();
             }
-            entries.add(added.descriptor().<ObjectNode>set("platform", variant.platform()));
+            entries.add(added.descriptor().set("platform", variant.platform()));
         }
         return add(index).digest();
     }
@@ -132,9 +133,9 @@ final class PackageDraft {
 
     private static Blob describe(JsonNode layer) {
         return new Blob(
-                layer.path("mediaType").asText(),
-                new Digest(layer.path("digest").asText()),
-                layer.path("size").asLong(),
+                layer.path("mediaType").asString(""),
+                new Digest(layer.path("digest").asString("")),
+                layer.path("size").asLong(0),
                 Form.INCLUDED);
     }
 
@@ -175,7 +176,7 @@ final class PackageDraft {
     }
 
     private Blob add(ObjectNode manifest) throws IOException {
-        return add(manifest.path("mediaType").asText(), StrictJson.MAPPER.writeValueAsBytes(manifest));
+        return add(manifest.path("mediaType").asString(""), StrictJson.MAPPER.writeValueAsBytes(manifest));
     }
 
     private Blob add(String mediaType, byte[] content) throws IOException {

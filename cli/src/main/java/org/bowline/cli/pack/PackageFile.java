@@ -1,6 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -40,6 +39,7 @@ import org.bowline.base.json.Json;
 import org.bowline.base.json.StrictJson;
 import org.bowline.base.release.Envelope;
 import org.bowline.cli.CliException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An application package or a site package on the local disk. All methods block on disk I/O.
@@ -132,14 +132,14 @@ public record PackageFile(Path path) {
 
     private static void requireComplete(String digest, Map<String, byte[]> manifests, Set<String> listed)
             throws IOException {
-        JsonNode manifest = StrictJson.MAPPER.readTree(manifests.getOrDefault(digest, new byte[0]));
-        boolean complete = listed.contains(manifest.at("/config/digest").asText())
+        JsonNode manifest = Json.checked(() -> StrictJson.MAPPER.readTree(manifests.getOrDefault(digest, new byte[0])));
+        boolean complete = listed.contains(manifest.at("/config/digest").asString(""))
                 && manifest.path("layers")
                         .valueStream()
-                        .allMatch(layer -> listed.contains(layer.path("digest").asText()));
+                        .allMatch(layer -> listed.contains(layer.path("digest").asString("")));
         for (JsonNode entry : manifest.path("manifests")) {
-            if (listed.contains(entry.path("digest").asText())) { // other platforms are absent
-                requireComplete(entry.path("digest").asText(), manifests, listed);
+            if (listed.contains(entry.path("digest").asString(""))) { // other platforms are absent
+                requireComplete(entry.path("digest").asString(""), manifests, listed);
                 complete = true;
             }
         }
@@ -191,8 +191,8 @@ public record PackageFile(Path path) {
                 if (blob.mediaType().equals(Chart.LAYER_TYPE)) {
                     Files.copy(reader.content(), chart, StandardCopyOption.REPLACE_EXISTING);
                 } else if (IMAGE_CONFIGS.contains(blob.mediaType())) {
-                    JsonNode config = Json.MAPPER.readTree(reader.content().readNBytes(StrictJson.MAX_SIZE));
-                    architectures.add(config.path("architecture").asText());
+                    JsonNode config = Json.decode(reader.content().readNBytes(StrictJson.MAX_SIZE), JsonNode.class);
+                    architectures.add(config.path("architecture").asString(""));
                 }
             }
         });

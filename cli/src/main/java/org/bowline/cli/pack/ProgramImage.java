@@ -1,6 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +15,7 @@ import java.util.regex.Pattern;
 import org.bowline.base.json.StrictJson;
 import org.bowline.cli.CliException;
 import org.bowline.cli.pack.ImageLayout.Descriptor;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds a minimal image from one program and the libraries that it needs. The program is the entrypoint. */
 record ProgramImage(Workspace workspace, ImageLayout layout, String architecture) {

@@ -1,7 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +13,8 @@ import java.util.Set;
 import org.bowline.base.json.StrictJson;
 import org.bowline.cli.CliException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** The address of a registry, and the user's credentials for it. Not thread-safe. */
 final class Registry {
@@ -79,17 +79,19 @@ final class Registry {
         }
         JsonNode config = parse(Files.readString(file), file.toString());
         String helper = entry(config.path("credHelpers"))
-                .asText(config.path("credsStore").asText(""));
+                .asString(config.path("credsStore").asString(""));
         String stored = helper.isEmpty() ? "" : askHelper("docker-credential-" + helper, file);
         JsonNode auth = entry(config.path("auths"));
         if (!stored.isEmpty()) {
             return stored;
-        } else if (!auth.path("identitytoken").asText("").isEmpty()) {
-            return encode(TOKEN_USER, auth.path("identitytoken").asText());
+        } else if (!auth.path("identitytoken").asString("").isEmpty()) {
+            return encode(TOKEN_USER, auth.path("identitytoken").asString(""));
         }
         return auth.has("password")
-                ? encode(auth.path("username").asText(), auth.path("password").asText())
-                : auth.path("auth").asText("").replaceAll("[^!-~]", "");
+                ? encode(
+                        auth.path("username").asString(""),
+                        auth.path("password").asString(""))
+                : auth.path("auth").asString("").replaceAll("[^!-~]", "");
     }
 
     /** Finds this registry in a map whose keys are host names or URLs. */
@@ -115,8 +117,8 @@ final class Registry {
             throw CliException.preconditionFailed(helper + " failed for " + host + ": " + message, fix);
         }
         JsonNode answer = parse(result.output(), "The output of " + helper);
-        String user = answer.path("Username").asText("");
-        String secret = answer.path("Secret").asText("");
+        String user = answer.path("Username").asString("");
+        String secret = answer.path("Secret").asString("");
         return secret.isEmpty() ? "" : encode(user.equals("<token>") ? TOKEN_USER : user, secret);
     }
 
@@ -127,7 +129,7 @@ final class Registry {
     private JsonNode parse(String json, String source) throws CliException {
         try {
             return StrictJson.MAPPER.readTree(json);
-        } catch (JsonProcessingException e) { // its message may quote a password
+        } catch (JacksonException e) { // its message may quote a password
             throw CliException.preconditionFailed(
                     source + " is not valid JSON", "Fix it, and run: docker login " + host);
         }

@@ -1,7 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -22,6 +20,8 @@ import org.bowline.base.json.StrictJson;
 import org.bowline.cli.CliException;
 import org.bowline.cli.ExitCode;
 import org.bowline.cli.pack.ImageLayout.Descriptor;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Pulls from one repository, as the OCI Distribution Specification describes, and verifies all digests. Calls block on
@@ -78,11 +78,11 @@ final class RegistryClient {
         Resolved image = resolve(reference, Set.of("linux/" + architecture));
         Manifest manifest = image.variants().get(0).manifest();
         layout.addBlob(
-                manifest.json().at("/config/mediaType").asText(),
+                manifest.json().at("/config/mediaType").asString(""),
                 image.variants().get(0).config());
         JsonNode layers = manifest.json().path("layers");
         for (int i = 0; i < layers.size(); i++) {
-            layout.addBlob(layers.get(i).path("mediaType").asText(), layer(image.name(), layers, i));
+            layout.addBlob(layers.get(i).path("mediaType").asString(""), layer(image.name(), layers, i));
         }
         return layout.addBlob(manifest.mediaType(), manifest.bytes());
     }
@@ -140,7 +140,7 @@ final class RegistryClient {
             response.save(
                     image + ", layer " + (index + 1) + " of " + layers.size(), digest.substring(SHA256.length()), file);
         }
-        if (Files.size(file) != layers.get(index).path("size").asLong()) {
+        if (Files.size(file) != layers.get(index).path("size").asLong(0)) {
             throw invalid("a manifest with the wrong size for " + digest);
         }
         return file;
@@ -155,16 +155,16 @@ final class RegistryClient {
             }
             JsonNode json = json(bytes);
             String contentType = response.header("Content-Type").replaceFirst("\\s*;.*", "");
-            return new Manifest(json.path("mediaType").asText(contentType), bytes, json);
+            return new Manifest(json.path("mediaType").asString(contentType), bytes, json);
         }
     }
 
     private static boolean matches(JsonNode platform, String wanted) {
-        String architecture = platform.path("architecture").asText();
-        String name = platform.path("os").asText() + "/" + architecture;
+        String architecture = platform.path("architecture").asString("");
+        String name = platform.path("os").asString("") + "/" + architecture;
         return wanted.equals(name)
                 || wanted.equals(
-                        name + "/" + platform.path("variant").asText(architecture.equals("arm64") ? "v8" : ""));
+                        name + "/" + platform.path("variant").asString(architecture.equals("arm64") ? "v8" : ""));
     }
 
     /** Sends a request, and repeats it with a password or a new token if the registry asks for one. */
@@ -220,7 +220,7 @@ final class RegistryClient {
         try (Downloader.Response response =
                 registry.downloader.get(Downloader.resolve(issuer, url.toString()), login)) {
             JsonNode json = json(requireOk(response).bytes());
-            String token = json.path("token").asText(json.path("access_token").asText());
+            String token = json.path("token").asString(json.path("access_token").asString(""));
             if (!token.matches("[!-~]+")) {
                 throw invalid("no access token");
             }
@@ -229,7 +229,7 @@ final class RegistryClient {
     }
 
     private String digest(JsonNode descriptor) throws CliException {
-        String digest = descriptor.path("digest").asText();
+        String digest = descriptor.path("digest").asString("");
         if (!DIGEST.matcher(digest).matches()) {
             throw invalid("a manifest without a SHA-256 digest");
         }
@@ -239,7 +239,7 @@ final class RegistryClient {
     private JsonNode json(byte[] bytes) throws IOException {
         try {
             return StrictJson.MAPPER.readTree(bytes);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw invalid("a response that is not valid JSON");
         }
     }

@@ -1,8 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -24,6 +21,9 @@ import org.bowline.base.application.Requirement;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.site.file.SiteDefinition.Application;
 import org.bowline.site.file.SiteFileException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Builds and checks one application of a site file. Calls block on Helm, and on registries if it has no package yet.
@@ -56,7 +56,7 @@ record SiteApplication(
         }
         log.println("Checking " + application);
         PackageFile source =
-                entry.has("package") ? existing(entry.path("package").asText()) : build(entry);
+                entry.has("package") ? existing(entry.path("package").asString("")) : build(entry);
         Path chart = workspace.newDirectory().resolve("chart.tgz");
         PackageFile.Inspection contents = source.inspect(chart);
         String architecture = kubernetes.map(KubernetesManifest::architecture).orElse("");
@@ -81,7 +81,7 @@ record SiteApplication(
     }
 
     private PackageFile build(JsonNode entry) throws IOException {
-        String chart = entry.path("chart").asText();
+        String chart = entry.path("chart").asString("");
         String source =
                 chart.startsWith(Chart.OCI) ? chart : file.resolve(chart).toString();
         if (!chart.startsWith(Chart.OCI)
@@ -90,12 +90,12 @@ record SiteApplication(
             throw new SiteFileException(
                     pointer + "/chart", source + " is neither a chart archive nor has a Chart.yaml");
         }
-        ObjectNode values = application.values().deepCopy();
+        ObjectNode values = application.values().deepCopy().asObject();
         for (String generated : application.generate()) {
-            Values.put(values, generated, TextNode.valueOf(Chart.SECRET_PLACEHOLDER));
+            Values.put(values, generated, StringNode.valueOf(Chart.SECRET_PLACEHOLDER));
         }
         PackOptions derived = forChart(source, values);
-        entry.path("images").forEach(image -> derived.images.add(image.asText()));
+        entry.path("images").forEach(image -> derived.images.add(image.asString("")));
         kubernetes.ifPresent(bundle -> {
             derived.platforms.clear();
             derived.platforms.add("linux/" + bundle.architecture());
@@ -123,7 +123,7 @@ record SiteApplication(
                     ChartFiles.read(Files.readAllBytes(chart), budget).schema(), budget);
         }
         SiteSecrets.problems(pointer, entry, application, schema.all()).forEach(file::report);
-        Values values = new Values(application.values().deepCopy(), schema.all());
+        Values values = new Values(application.values().deepCopy().asObject(), schema.all());
         return values.generating(Stream.concat(schema.generated().stream(), application.generate().stream())
                         .filter(generated -> !values.has(generated))
                         .toList())

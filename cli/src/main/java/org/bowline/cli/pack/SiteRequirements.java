@@ -1,6 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import org.bowline.api.DisplayName;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.application.Requirements;
+import tools.jackson.databind.JsonNode;
 
 /** Collects what a rendered chart needs from the site, so that the user learns it before the trip. Not thread-safe. */
 final class SiteRequirements {
@@ -34,14 +34,14 @@ final class SiteRequirements {
     private final Set<String> definedGroups = new HashSet<>();
 
     void add(JsonNode object) {
-        String kind = object.path("kind").asText();
+        String kind = object.path("kind").asString("");
         requirements.addAll(Requirements.of(object, "default"));
         namesByKind
                 .computeIfAbsent(kind, key -> new HashSet<>())
-                .add(object.at("/metadata/name").asText());
+                .add(object.at("/metadata/name").asString(""));
         usedGroups.add(Manifests.apiGroup(object));
         if (kind.equals("CustomResourceDefinition")) {
-            definedGroups.add(object.at("/spec/group").asText());
+            definedGroups.add(object.at("/spec/group").asString(""));
         }
     }
 

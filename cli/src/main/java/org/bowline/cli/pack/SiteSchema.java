@@ -1,12 +1,10 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.PathType;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.path.NodePath;
+import com.networknt.schema.path.PathType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -17,6 +15,7 @@ import org.bowline.base.json.Json;
 import org.bowline.site.file.Pointers;
 import org.bowline.site.file.SiteFileException;
 import org.bowline.site.file.SiteTemplate;
+import tools.jackson.databind.JsonNode;
 
 /** The JSON Schema of a site file. A subschema's {@code title} completes the message "expected …". */
 final class SiteSchema {
@@ -38,32 +37,33 @@ final class SiteSchema {
     /** Returns whether a field of one of Bowline's own settings is secret; empty for the setting of a plug-in. */
     Optional<Boolean> isSecret(String pid, String field) {
         JsonNode setting = tree.at("/properties/settings/properties").path(pid);
-        String type = setting.path("properties").path(field).path("$ref").asText();
+        String type = setting.path("properties").path(field).path("$ref").asString("");
         return setting.isMissingNode() ? Optional.empty() : Optional.of(type.equals("#/$defs/secret"));
     }
 
     /** Returns all violations. Their messages never quote a value. */
     List<SiteFileException> validate(JsonNode file) {
-        SchemaValidatorsConfig config = SchemaValidatorsConfig.builder()
+        SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                 .pathType(PathType.JSON_POINTER)
                 .locale(Locale.ENGLISH)
                 .build();
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(tree, config)
+        return SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_2020_12, builder -> builder.schemaRegistryConfig(config))
+                .getSchema(tree)
                 .validate(file)
                 .stream()
                 .map(this::describe)
                 .toList();
     }
 
-    private SiteFileException describe(ValidationMessage violation) {
+    private SiteFileException describe(com.networknt.schema.Error violation) {
         String pointer = violation.getInstanceLocation().toString();
         JsonNode subschema = tree;
-        JsonNodePath keyword = violation.getSchemaLocation().getFragment();
+        NodePath keyword = violation.getSchemaLocation().getFragment();
         for (int i = 0; i < keyword.getNameCount() - 1; i++) {
             subschema = subschema.path(keyword.getName(i));
         }
-        if (violation.getType().equals("additionalProperties")) {
+        if (violation.getKeyword().equals("additionalProperties")) {
             List<String> valid = subschema
                     .path("properties")
                     .propertyStream()
@@ -73,8 +73,8 @@ final class SiteSchema {
                     Pointers.child(pointer, violation.getProperty()),
                     "unknown key; the valid keys are " + String.join(", ", valid));
         }
-        boolean titled = subschema.has("title") && List.of("pattern", "type").contains(violation.getType());
+        boolean titled = subschema.has("title") && List.of("pattern", "type").contains(violation.getKeyword());
         return new SiteFileException(
-                pointer, titled ? "expected " + subschema.path("title").asText() : violation.getError());
+                pointer, titled ? "expected " + subschema.path("title").asString("") : violation.getMessage());
     }
 }

@@ -1,7 +1,5 @@
 package org.bowline.cli.pack;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +8,8 @@ import org.bowline.applications.values.Values;
 import org.bowline.site.file.Pointers;
 import org.bowline.site.file.SiteDefinition.Application;
 import org.bowline.site.file.SiteFileException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The rule that an application's secrets come from secret variables, and that nothing else does. */
 final class SiteSecrets {
@@ -25,16 +25,16 @@ final class SiteSecrets {
      */
     static List<SiteFileException> problems(
             String pointer, JsonNode entry, Application application, Set<String> declared) {
-        Set<String> secrets = secretsIn(application.values().deepCopy(), declared);
+        Set<String> secrets = secretsIn(application.values().deepCopy().asObject(), declared);
         List<String> allowed = entry.path("notSecret")
                 .valueStream()
-                .map(path -> Pointers.ofPath(path.asText()))
+                .map(path -> Pointers.ofPath(path.asString("")))
                 .toList();
         // A variable whose example is empty shows up only in the file's own values.
         Set<String> written = new TreeSet<>(secrets);
         if (entry.path("values") instanceof ObjectNode unresolved) {
             secretsIn(unresolved.deepCopy(), declared).stream()
-                    .filter(place -> application.values().at(place).isTextual())
+                    .filter(place -> application.values().at(place).isString())
                     .forEach(written::add);
         }
         List<SiteFileException> problems = new ArrayList<>();

@@ -29,7 +29,7 @@ record BundleJar(Path file, String symbolicName, String version, List<String> ne
 
     /** The agent's features, each with a pattern for the packages that it exports. */
     private static final List<Map.Entry<String, String>> PACKAGES = List.of(
-            Map.entry("bowline-json", "com\\.fasterxml\\.jackson(\\..*)?"),
+            Map.entry("bowline-json", "(com\\.fasterxml|tools)\\.jackson(\\..*)?"),
             Map.entry("bowline-api", "org\\.bowline\\.api(\\..*)?"),
             Map.entry("bowline-spi", "org\\.bowline\\.spi\\..*"),
             Map.entry("bowline-http", "(jakarta|javax)\\.servlet(\\..*)?"));

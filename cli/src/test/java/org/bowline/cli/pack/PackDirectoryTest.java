@@ -54,7 +54,7 @@ class PackDirectoryTest extends PackFixture {
         assertThat(manifest.programs()).containsKey("ctr").doesNotContainKeys("etcdutl", "pause", "catatonit");
         assertThat(entries(bundle).get("bin/kubelet")).isEqualTo(program("kubelet", FOREIGN));
         Image dns = image(bundle, manifest.dnsImage());
-        assertThat(dns.config().path("architecture").asText()).isEqualTo(FOREIGN);
+        assertThat(dns.config().path("architecture").asString()).isEqualTo(FOREIGN);
         assertThat(dns.config().at("/config/Entrypoint")).hasToString("[\"/coredns\"]");
         assertThat(entries(dns.layer()).get("coredns")).isEqualTo(program("coredns", FOREIGN));
         assertThat(image(bundle, manifest.pauseImage()).config().at("/config/Entrypoint"))

@@ -3,7 +3,6 @@ package org.bowline.cli.pack;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code bowline pack kubernetes}, and reads the result. */
 abstract class PackFixture {
@@ -98,7 +98,7 @@ abstract class PackFixture {
         Map<String, byte[]> files = entries(archive);
         for (JsonNode entry :
                 StrictJson.MAPPER.readTree(files.get("index.json")).path("manifests")) {
-            if (entry.at("/annotations/io.containerd.image.name").asText().equals(name)) {
+            if (entry.at("/annotations/io.containerd.image.name").asString().equals(name)) {
                 JsonNode manifest = StrictJson.MAPPER.readTree(blob(files, entry));
                 return new Image(
                         StrictJson.MAPPER.readTree(blob(files, manifest.path("config"))),
@@ -109,9 +109,9 @@ abstract class PackFixture {
     }
 
     private static byte[] blob(Map<String, byte[]> files, JsonNode descriptor) {
-        byte[] blob = files.get("blobs/" + descriptor.path("digest").asText().replace(':', '/'));
+        byte[] blob = files.get("blobs/" + descriptor.path("digest").asString().replace(':', '/'));
         assertThat(blob).hasSize(descriptor.path("size").asInt());
-        assertThat(digest(blob)).isEqualTo(descriptor.path("digest").asText());
+        assertThat(digest(blob)).isEqualTo(descriptor.path("digest").asString());
         return blob;
     }
 }

@@ -35,7 +35,7 @@ class ReleaseTest {
                 "org.bowline.content;singleton:=true",
                 "0.1.1",
                 "Import-Package",
-                "org.bowline.api;version=\"[1.0,2)\",com.fasterxml.jackson.core");
+                "org.bowline.api;version=\"[1.0,2)\",tools.jackson.core");
         acme = Jars.bundle(
                 folder,
                 "acme.probe",

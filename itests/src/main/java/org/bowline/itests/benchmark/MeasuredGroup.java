@@ -1,6 +1,5 @@
 package org.bowline.itests.benchmark;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
 import org.bowline.itests.netns.VirtualNetwork;
+import tools.jackson.databind.JsonNode;
 
 /** A leader and its followers, each behind its own network link. Not thread-safe. */
 final class MeasuredGroup implements AutoCloseable {
@@ -47,7 +47,7 @@ final class MeasuredGroup implements AutoCloseable {
         Node leader = leader();
         SortedMap<String, Node> byId = new TreeMap<>();
         for (Node node : nodes) {
-            byId.put(Site.row(leader.agent(), node.agent().name()).path("id").asText(), node);
+            byId.put(Site.row(leader.agent(), node.agent().name()).path("id").asString(), node);
         }
         nodes.clear();
         nodes.addAll(byId.values());
@@ -113,7 +113,7 @@ final class MeasuredGroup implements AutoCloseable {
      */
     void clear() throws IOException {
         for (JsonNode item : leader().agent().rest().get("/content").path("items")) {
-            leader().agent().rest().delete("/content/" + item.path("digest").asText());
+            leader().agent().rest().delete("/content/" + item.path("digest").asString());
         }
         for (Node node : nodes) {
             Site.await(
@@ -136,7 +136,7 @@ final class MeasuredGroup implements AutoCloseable {
     }
 
     private static String health(JsonNode row) {
-        return row.at("/health/state").asText();
+        return row.at("/health/state").asString();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.bowline.itests.benchmark;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bowline.base.thread.ThreadPools;
 import org.bowline.itests.Agent;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Records which hosts are shown as Unreachable or Not Synced. To keep the load low, it reads one host table per second,
@@ -42,12 +42,12 @@ final class StatusWatch implements AutoCloseable {
     }
 
     private void note(JsonNode row) {
-        String name = row.path("name").asText();
+        String name = row.path("name").asString();
         if (agents.stream().anyMatch(agent -> agent.name().equals(name))) {
             for (JsonNode cell : List.of(row.path("health"), row.path("content"))) {
-                String state = cell.path("state").asText();
+                String state = cell.path("state").asString();
                 if (BAD.contains(state)) {
-                    noted.add(name + " " + state + " (" + cell.path("reason").asText() + ")");
+                    noted.add(name + " " + state + " (" + cell.path("reason").asString() + ")");
                 }
             }
         }

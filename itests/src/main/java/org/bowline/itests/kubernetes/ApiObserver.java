@@ -1,6 +1,5 @@
 package org.bowline.itests.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Polls a control-plane node's API server through one {@code kubectl proxy} on that node. Starting kubectl for each
@@ -72,13 +72,13 @@ final class ApiObserver implements AutoCloseable {
         connection.setReadTimeout(TIMEOUT_MILLIS);
         List<JsonNode> items = new ArrayList<>();
         try (InputStream body = connection.getInputStream()) {
-            Json.MAPPER.readTree(body).path("items").forEach(items::add);
+            Json.checked(() -> Json.MAPPER.readTree(body)).path("items").forEach(items::add);
         } catch (IOException e) { // expected while the server is starting or etcd is electing a leader
             lastResult = e.toString();
             return false;
         }
         lastResult = items.stream()
-                .map(item -> item.at("/metadata/name").asText() + (isReady(item) ? " (ready)" : " (not ready)"))
+                .map(item -> item.at("/metadata/name").asString() + (isReady(item) ? " (ready)" : " (not ready)"))
                 .toList()
                 .toString();
         return condition.test(items);
@@ -87,8 +87,8 @@ final class ApiObserver implements AutoCloseable {
     /** Whether a node or pod has the Ready condition and is not being deleted. */
     static boolean isReady(JsonNode object) {
         for (JsonNode condition : object.at("/status/conditions")) {
-            if (condition.path("type").asText().equals("Ready")) {
-                return condition.path("status").asText().equals("True")
+            if (condition.path("type").asString().equals("Ready")) {
+                return condition.path("status").asString().equals("True")
                         && !object.path("metadata").has("deletionTimestamp");
             }
         }

@@ -1,6 +1,5 @@
 package org.bowline.itests.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.regex.Pattern;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 import org.bowline.itests.scale.ProcessUsage;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Measures how an agent's idle cost depends on the size of its cluster. Run it with {@code itests/benchmark
@@ -133,10 +133,10 @@ public final class ControllerBenchmark {
         }
         site.kubectl(arguments.toArray(String[]::new));
         for (JsonNode volume : agent.rest().get("/volumes").path("items")) {
-            String claim = volume.path("claim").asText();
+            String claim = volume.path("claim").asString();
             if (claim.startsWith("app-")) {
                 String path = "/volumes/" + claim.replaceFirst("/.*", "") + "/volumes/"
-                        + volume.path("volume").asText();
+                        + volume.path("volume").asString();
                 String body = "{\"confirm\": \"" + claim + "\"}";
                 Site.await(
                         "the volume of " + claim + " is erased",

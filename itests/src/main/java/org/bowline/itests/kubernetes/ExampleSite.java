@@ -107,7 +107,7 @@ public final class ExampleSite {
                         first.rest()
                                 .post("/backups/keys", Map.of())
                                 .path("publicKey")
-                                .asText()));
+                                .asString()));
     }
 
     /** Requests the front page of an application by its name, and trusts only the site's CA. */

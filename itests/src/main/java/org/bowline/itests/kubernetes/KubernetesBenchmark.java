@@ -1,6 +1,5 @@
 package org.bowline.itests.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Measures how long Bowline and kubeadm take to create a cluster, and how long Bowline's cluster takes to recover from
@@ -196,7 +196,7 @@ public final class KubernetesBenchmark {
     }
 
     private static String hostAddress(JsonNode pod) {
-        return pod.at("/status/hostIP").asText();
+        return pod.at("/status/hostIP").asString();
     }
 
     private static String seconds(Duration time) {

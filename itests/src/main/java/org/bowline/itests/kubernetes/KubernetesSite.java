@@ -1,6 +1,5 @@
 package org.bowline.itests.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.ExternalProgram;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Packaged agents that run as root on the hosts of a {@link Lab}. This process acts as the operator's laptop. Each
@@ -99,7 +99,7 @@ public final class KubernetesSite extends Site {
     public String upload(Path file) throws IOException {
         String digest = rest().upload(file, file.getFileName().toString())
                 .path("digest")
-                .asText();
+                .asString();
         for (Agent agent : running()) {
             // A host reports Synced until it learns of the new item, so check its catalog first.
             await(
@@ -107,7 +107,7 @@ public final class KubernetesSite extends Site {
                     TIMEOUT,
                     () -> agent.rest()
                                     .get("/content")
-                                    .findValuesAsText("digest")
+                                    .findValuesAsString("digest")
                                     .contains(digest)
                             && synced(row(agent, agent.name())));
         }
@@ -160,9 +160,9 @@ public final class KubernetesSite extends Site {
     public void awaitSettled() throws IOException {
         await("the cluster and all its nodes are running", SETTLE, () -> {
             JsonNode cluster = rest().get("/cluster").path("cluster");
-            boolean settled = cluster.path("state").asText().equals("running");
+            boolean settled = cluster.path("state").asString().equals("running");
             for (JsonNode node : cluster.path("nodes")) {
-                settled &= node.path("state").asText().equals("running");
+                settled &= node.path("state").asString().equals("running");
             }
             return settled;
         });
@@ -171,8 +171,8 @@ public final class KubernetesSite extends Site {
     /** Writes a new personal kubeconfig to {@link #kubeconfig}, and returns its ID. */
     public String fetchKubeconfig() throws IOException {
         JsonNode issued = rest().post("/cluster/kubeconfigs", Map.of("name", "laptop"));
-        Files.writeString(kubeconfig(), issued.required("kubeconfig").asText());
-        return issued.required("id").asText();
+        Files.writeString(kubeconfig(), issued.required("kubeconfig").asString());
+        return issued.required("id").asString();
     }
 
     /** The file that {@link #kubectl} and {@link #helm} use. */
@@ -219,14 +219,17 @@ public final class KubernetesSite extends Site {
     /** Starts an operation on the first running host, and waits until it has completed. */
     public void complete(String path, Object request) throws IOException {
         String operation = "/operations/"
-                + rest().post(path, request).required("operation").asText();
+                + rest().post(path, request).required("operation").asString();
         await(
                 path + " has finished",
                 SETTLE,
-                () -> rest().get(operation + "?wait=10").path("status").asText().matches("completed|failed"));
+                () -> rest().get(operation + "?wait=10")
+                        .path("status")
+                        .asString()
+                        .matches("completed|failed"));
         if (rest().get(operation).hasNonNull("reason")) {
             throw new IOException(path + " failed: "
-                    + rest().get(operation).at("/reason/detail").asText());
+                    + rest().get(operation).at("/reason/detail").asString());
         }
     }
 
@@ -235,18 +238,18 @@ public final class KubernetesSite extends Site {
         return rest().get("/volumes")
                 .path("items")
                 .valueStream()
-                .filter(one -> one.path("claim").asText().equals(claim))
+                .filter(one -> one.path("claim").asString().equals(claim))
                 .findFirst()
                 .orElseThrow(() -> new IOException(claim + " has no volume"));
     }
 
     public Agent volumeHost(String claim) throws IOException {
-        return agent(volume(claim).path("hostName").asText());
+        return agent(volume(claim).path("hostName").asString());
     }
 
     /** Returns the directory of a claim's files on its host. */
     public String volumePath(String claim) throws IOException {
-        return "/var/lib/bowline-volumes/" + volume(claim).path("volume").asText() + "/data";
+        return "/var/lib/bowline-volumes/" + volume(claim).path("volume").asString() + "/data";
     }
 
     /** Runs a shell command on a host and returns its standard output; fails if the exit code is not zero. */

@@ -89,7 +89,7 @@ public final class SnapshotBenchmark {
     }
 
     private Agent copyHost() throws IOException {
-        return site.agent(site.volume(CLAIM).at("/newest/copies/0").asText());
+        return site.agent(site.volume(CLAIM).at("/newest/copies/0").asString());
     }
 
     private String restic(String arguments) throws IOException {
@@ -187,7 +187,7 @@ public final class SnapshotBenchmark {
         Site.await(
                 "the volume is unavailable",
                 Site.TIMEOUT,
-                () -> site.volume(CLAIM).path("state").asText().equals("unavailable"));
+                () -> site.volume(CLAIM).path("state").asString().equals("unavailable"));
         long confirmed = System.nanoTime();
         site.complete("/volumes/guestbook/restore", Map.of());
         long restored = System.nanoTime();

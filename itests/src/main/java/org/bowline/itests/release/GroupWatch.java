@@ -1,6 +1,5 @@
 package org.bowline.itests.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.function.Consumer;
 import org.bowline.base.thread.NamedThreads;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Polls all hosts in a group, as open browser pages would, and measures how long REST was unavailable and how long one
@@ -57,7 +57,7 @@ final class GroupWatch implements AutoCloseable {
     GroupWatch(List<Agent> agents) throws IOException {
         this.agents = List.copyOf(agents);
         for (JsonNode row : agents.get(0).rest().get("/hosts").path("items")) {
-            ids.put(row.path("name").asText(), row.path("id").asText());
+            ids.put(row.path("name").asString(), row.path("id").asString());
         }
         for (Agent agent : agents) {
             poll(agent, "/hosts", response -> hosts(agent, response));
@@ -142,11 +142,11 @@ final class GroupWatch implements AutoCloseable {
     private void hosts(Agent on, JsonNode table) {
         JsonNode rows = table.path("items");
         if (rows.size() != agents.size()) {
-            wrong.add(on.name() + " shows " + rows.findValuesAsText("name") + " alone");
+            wrong.add(on.name() + " shows " + rows.findValuesAsString("name") + " alone");
         }
         for (JsonNode row : rows) {
             LongestGap gap = shown.computeIfAbsent(on.name() + " " + row.path("name"), name -> new LongestGap());
-            if (row.path("health").path("state").asText().equals("unreachable")) {
+            if (row.path("health").path("state").asString().equals("unreachable")) {
                 gap.recordFailure();
             } else {
                 gap.recordSuccess();

@@ -1,6 +1,5 @@
 package org.bowline.itests.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Replaces each module in turn on five packaged agents, and then the whole agent, while large content items sync.
@@ -144,7 +144,7 @@ public final class ModuleOutages {
             Site.awaitHosts(agent, HOSTS, ModuleOutages::reached, "all hosts reachable", ROLLOUT);
         }
         GroupWatch.Seen seen = watch.seen();
-        String grade = plan.at("/changes/1/what").asText(); // the line after the summary
+        String grade = plan.at("/changes/1/what").asString(); // the line after the summary
         print(feature, grade, taken, seen);
         check(feature, version, rollout, Objects.requireNonNull(TARGETS.get(grade)), seen);
     }
@@ -158,7 +158,7 @@ public final class ModuleOutages {
     }
 
     private static boolean reached(JsonNode row) {
-        return !row.path("health").path("state").asText().equals("unreachable");
+        return !row.path("health").path("state").asString().equals("unreachable");
     }
 
     private JsonNode plan(String digest) throws IOException {
@@ -181,7 +181,7 @@ public final class ModuleOutages {
 
     private void check(String feature, String version, JsonNode rollout, int aim, GroupWatch.Seen seen)
             throws IOException {
-        if (!rollout.path("state").asText().equals("done")) {
+        if (!rollout.path("state").asString().equals("done")) {
             faults.add(feature + ": " + rollout);
         }
         String bundle = feature.equals(AGENT) ? "org.bowline.api" : "org." + feature.replace('-', '.');

@@ -1,6 +1,5 @@
 package org.bowline.itests.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.RandomFile;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Packaged agents that trust one release publisher. The first agent leads the group, and the others link to it. Not
@@ -77,7 +77,7 @@ public final class ReleaseSite extends Site {
                         by == follower
                                 ? "/link"
                                 : "/hosts/"
-                                        + row(by, follower.name()).path("id").asText());
+                                        + row(by, follower.name()).path("id").asString());
         group.remove(follower);
         awaitHosts(leader(), group.size(), row -> true, "host removed", TIMEOUT);
         awaitHosts(follower, 1, row -> true, "alone", TIMEOUT);
@@ -101,7 +101,7 @@ public final class ReleaseSite extends Site {
     private static void awaitHeld(Agent agent, String name) throws IOException {
         await(name + " on " + agent.name(), TIMEOUT, () -> {
             JsonNode items = agent.rest().get("/content").path("items");
-            return items.findValuesAsText("name").contains(name) && synced(row(agent, agent.name()));
+            return items.findValuesAsString("name").contains(name) && synced(row(agent, agent.name()));
         });
     }
 

@@ -1,7 +1,5 @@
 package org.bowline.itests.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +11,8 @@ import java.util.Set;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Starts and monitors rollouts on packaged agents over REST. */
 public final class Rollouts {
@@ -33,7 +33,7 @@ public final class Rollouts {
     /** Uploads a release and returns its digest. */
     public String upload(Path release) throws IOException {
         String name = String.valueOf(release.getFileName());
-        return leader.rest().upload(release, name).path("digest").asText();
+        return leader.rest().upload(release, name).path("digest").asString();
     }
 
     /** Starts the rollout of an uploaded release and returns the rollout ID. */
@@ -41,7 +41,7 @@ public final class Rollouts {
         return leader.rest()
                 .post("/updates", Map.of("release", digest))
                 .path("id")
-                .asText();
+                .asString();
     }
 
     /** Requests a rollout that is expected to be refused, and returns the refusal code. */
@@ -70,7 +70,7 @@ public final class Rollouts {
         return leader.rest()
                 .post("/updates/rollout/rollback", Map.of())
                 .path("id")
-                .asText();
+                .asString();
     }
 
     /** Waits for the rollout to finish, and returns its JSON. */
@@ -78,8 +78,8 @@ public final class Rollouts {
         JsonNode[] rollout = new JsonNode[1];
         Site.await("rollout " + id + " ends", limit, () -> {
             rollout[0] = getOrMissing(leader, "/updates/rollout");
-            return rollout[0].path("id").asText().equals(id)
-                    && ENDED.contains(rollout[0].path("state").asText());
+            return rollout[0].path("id").asString().equals(id)
+                    && ENDED.contains(rollout[0].path("state").asString());
         });
         return rollout[0];
     }
@@ -122,7 +122,7 @@ public final class Rollouts {
 
     /** Returns the given rollout, or fails if it did not complete. */
     public static JsonNode done(JsonNode rollout) throws IOException {
-        if (!rollout.path("state").asText().equals("done")) {
+        if (!rollout.path("state").asString().equals("done")) {
             throw new IOException("the rollout did not complete: " + rollout);
         }
         return rollout;
@@ -135,9 +135,9 @@ public final class Rollouts {
     public static List<String> versions(Agent agent, String symbolicName) throws IOException {
         List<String> versions = new ArrayList<>();
         for (JsonNode bundle : inventory(agent)) {
-            if (bundle.path("symbolicName").asText().equals(symbolicName)) {
-                String state = bundle.path("state").asText();
-                String version = bundle.path("version").asText();
+            if (bundle.path("symbolicName").asString().equals(symbolicName)) {
+                String state = bundle.path("state").asString();
+                String version = bundle.path("version").asString();
                 versions.add(state.equals("active") ? version : version + " " + state);
             }
         }
@@ -148,11 +148,11 @@ public final class Rollouts {
     public static List<String> bundles(Agent agent) throws IOException {
         List<String> bundles = new ArrayList<>();
         for (JsonNode bundle : inventory(agent)) {
-            bundles.add(bundle.path("symbolicName").asText()
+            bundles.add(bundle.path("symbolicName").asString()
                     + " "
-                    + bundle.path("version").asText()
+                    + bundle.path("version").asString()
                     + " "
-                    + bundle.path("state").asText());
+                    + bundle.path("state").asString());
         }
         Collections.sort(bundles);
         return bundles;
@@ -165,7 +165,7 @@ public final class Rollouts {
     private static JsonNode inventory(Agent agent) throws IOException {
         for (JsonNode host : get(agent, "/hosts").path("items")) {
             if (host.path("self").asBoolean()) {
-                return get(agent, "/hosts/" + host.path("id").asText() + "/bundles")
+                return get(agent, "/hosts/" + host.path("id").asString() + "/bundles")
                         .path("bundles");
             }
         }

@@ -1,6 +1,5 @@
 package org.bowline.itests.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import org.bowline.itests.Agent;
 import org.bowline.itests.RandomFile;
 import org.bowline.itests.Site;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Generates sync load: repeatedly uploads a large content item, waits until all hosts have it, and checks its digest.
@@ -71,7 +71,7 @@ final class SyncLoad implements AutoCloseable {
         String name = "load-" + rounds;
         String expected = write();
         String digest = retried(
-                () -> agents.get(0).rest().upload(file, name).path("digest").asText());
+                () -> agents.get(0).rest().upload(file, name).path("digest").asString());
         if (!digest.equals(expected)) {
             throw new IOException(name + " became " + digest + ", not " + expected);
         }
@@ -98,7 +98,7 @@ final class SyncLoad implements AutoCloseable {
     private static String held(Agent agent, String digest) throws IOException {
         JsonNode item = agent.rest().get("/content/" + digest);
         String state =
-                Site.row(agent, agent.name()).path("content").path("state").asText();
+                Site.row(agent, agent.name()).path("content").path("state").asString();
         if (!state.equals("synced")) {
             throw new IOException(agent.name() + " is " + state + " in " + item.path("name"));
         }

@@ -1,6 +1,5 @@
 package org.bowline.itests.scale;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
 import org.bowline.itests.AgentFiles;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Measures two latencies with packaged agents: the time from pasting a token until the link is Completed, and the time
@@ -90,7 +90,7 @@ public final class Latency {
             long began = System.nanoTime();
             JsonNode ended = follower.rest().post("/link?wait=30s", Map.of("token", token));
             times.add((System.nanoTime() - began) / 1e6);
-            if (!ended.path("status").asText().equals("completed")) {
+            if (!ended.path("status").asString().equals("completed")) {
                 throw new IOException(follower.name() + " did not link: " + ended);
             }
         }
@@ -125,7 +125,7 @@ public final class Latency {
             long answered = System.nanoTime();
             while (!follower.rest()
                     .get("/content?search=" + name)
-                    .findValuesAsText("name")
+                    .findValuesAsString("name")
                     .contains(name)) {
                 if (System.nanoTime() - answered > TIMEOUT.toNanos()) {
                     throw new IOException(follower.name() + " does not list " + name);

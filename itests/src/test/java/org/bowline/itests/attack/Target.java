@@ -1,6 +1,5 @@
 package org.bowline.itests.attack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.bowline.itests.Agent;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A route of a running agent.
@@ -27,13 +27,15 @@ record Target(Agent agent, String method, String path, boolean open, String medi
             for (var operation : path.getValue().properties()) {
                 JsonNode content = operation.getValue().at("/requestBody/content");
                 String schema =
-                        content.path(JSON).at("/schema/$ref").asText("#").substring(1);
+                        content.path(JSON).at("/schema/$ref").asString("#").substring(1);
                 targets.add(new Target(
                         agent,
                         operation.getKey().toUpperCase(Locale.ROOT),
                         path.getKey().replaceAll("\\{\\w+}", "x"),
                         operation.getValue().has("security"),
-                        content.isEmpty() ? JSON : content.fieldNames().next(),
+                        content.isEmpty()
+                                ? JSON
+                                : content.propertyNames().iterator().next(),
                         document.at(schema + "/properties")
                                 .propertyStream()
                                 .map(Map.Entry::getKey)

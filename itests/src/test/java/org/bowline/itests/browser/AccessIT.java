@@ -94,7 +94,7 @@ class AccessIT {
         ui.look("access-end-session");
         ui.press("Confirm");
         ui.seeNo("End bob’s session?");
-        assertThat(alpha.rest().get("/sessions").findValuesAsText("user")).containsExactly("admin");
+        assertThat(alpha.rest().get("/sessions").findValuesAsString("user")).containsExactly("admin");
     }
 
     @Test
@@ -266,7 +266,7 @@ class AccessIT {
                 () -> alpha.rest()
                         .get("/operations")
                         .at("/items/0/status")
-                        .asText()
+                        .asString()
                         .equals("completed"));
     }
 }

@@ -231,7 +231,7 @@ class ClusterUiIT {
         String digest = alpha.rest()
                 .upload(ProviderFile.write(folder.resolve(name), source), name)
                 .findValue("digest")
-                .asText();
+                .asString();
         site.awaitSynced();
         return digest;
     }

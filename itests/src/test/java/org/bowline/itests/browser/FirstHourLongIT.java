@@ -102,7 +102,7 @@ class FirstHourLongIT {
                 () -> leader.rest()
                         .get("/applications/guestbook")
                         .path("health")
-                        .asText()
+                        .asString()
                         .equals("healthy"));
         Locator link = ui.find("main a[href^='http://10.']").first();
         return URI.create(link.getAttribute("href"));

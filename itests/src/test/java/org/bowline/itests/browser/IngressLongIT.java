@@ -146,7 +146,7 @@ class IngressLongIT {
                 .isThrownBy(() -> curl("gone.site.internal", "--insecure", "https://gone.site.internal"))
                 .withMessageContaining("404");
         assertThat(withSiteCa(SECOND, "/cgi-bin/client")).contains(site.lab().address(1));
-        assertThat(rest().get("/applications/guestbook").findValuesAsText("url"))
+        assertThat(rest().get("/applications/guestbook").findValuesAsString("url"))
                 .contains("https://" + GUESTBOOK + "/");
     }
 
@@ -241,7 +241,7 @@ class IngressLongIT {
     @Order(6)
     void theApplicationsSurviveTheLossOfEachHost() throws IOException {
         for (Agent host : site.agents()) {
-            eventually(() -> assertThat(rest().get("/applications").findValuesAsText("health"))
+            eventually(() -> assertThat(rest().get("/applications").findValuesAsString("health"))
                     .containsOnly("healthy"));
 
             String holder = site.virtualIpHolders().contains(host) ? ", the holder of the virtual IP" : "";

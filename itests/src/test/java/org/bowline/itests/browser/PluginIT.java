@@ -57,6 +57,7 @@ class PluginIT {
         alpha = site.agent("alpha");
         laptop = new Laptop(folder);
         laptop.install("system/com/fasterxml/jackson/core");
+        laptop.install("system/tools/jackson/core");
         laptop.run(0, "", "keygen", "acme");
         laptop.run(0, alpha.token(), "login", "alpha", alpha.url());
         for (Agent agent : site.agents()) {
@@ -88,18 +89,19 @@ class PluginIT {
     void thePluginsCommandRouteFormAndMetricWork() throws Exception {
         assertThat(laptop.on(0, "alpha", "hello:greet", "beta").output()).isEqualToIgnoringNewLines("hello from beta");
         assertThat(laptop.on(4, "alpha", "hello:greet", "nobody").errors()).contains("Nobody to greet", "host:list");
-        assertThat(site.agent("beta").rest().get("/metrics").asText()).contains("hello_replies_total 1\n");
+        assertThat(site.agent("beta").rest().get("/metrics").asString()).contains("hello_replies_total 1\n");
         assertThat(greet(alpha, "nobody").refusal()).isEqualTo("hello-stranger");
         assertThat(alpha.rest()
                         .get("/openapi.json")
                         .at("/paths/~1hello~1{host}/post/x-bowline-role")
-                        .asText())
+                        .asString())
                 .isEqualTo("operator");
 
         laptop.on(0, "alpha", "setting:set", NAME, "greeting=ahoy", "-y", "--no-wait");
 
         await().atMost(Site.TIMEOUT)
-                .until(() -> greet(alpha, "gamma").body().path("text").asText().equals("ahoy from gamma"));
+                .until(() ->
+                        greet(alpha, "gamma").body().path("text").asString().equals("ahoy from gamma"));
         follower.menu("Configuration");
         follower.see("ahoy");
     }

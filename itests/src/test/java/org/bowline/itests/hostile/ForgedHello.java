@@ -1,6 +1,5 @@
 package org.bowline.itests.hostile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Random;
 import javax.net.ssl.SSLContext;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
+import tools.jackson.databind.JsonNode;
 
 /** Sends a {@code pair/1} hello for a token without knowing the token's one-time password. */
 record ForgedHello(SSLContext context, Agent leader, StolenToken token, String from) {
@@ -31,9 +31,9 @@ record ForgedHello(SSLContext context, Agent leader, StolenToken token, String f
             JsonNode response =
                     line.ask(Map.of("kind", "hello", "body", Json.MAPPER.writeValueAsString(hello), "mac", mac));
             return Json.MAPPER
-                    .readTree(response.path("body").asText())
+                    .readTree(response.path("body").asString())
                     .path("refusal")
-                    .asText();
+                    .asString();
         }
     }
 

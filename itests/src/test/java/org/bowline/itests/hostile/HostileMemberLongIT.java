@@ -2,7 +2,6 @@ package org.bowline.itests.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import org.bowline.itests.Site;
 import org.bowline.itests.scale.ProcessUsage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A compromised host sends random messages to its leader; the other hosts must be unaffected. Configure the test with
@@ -42,7 +42,7 @@ class HostileMemberLongIT {
             trio.link(stolen, trio.shown());
             trio.link(other, trio.shown());
             String content = reaches(leader, other, 0);
-            String group = Site.state(leader).at("/group/id").asText();
+            String group = Site.state(leader).at("/group/id").asString();
             SSLContext thief = HostKey.stolenFrom(stolen).context();
             String id = trio.id(stolen);
             stolen.kill();
@@ -79,7 +79,7 @@ class HostileMemberLongIT {
     private String reaches(Agent leader, Agent other, int round) throws IOException {
         Path file = RandomFile.write(files.resolve("round-" + round), 300_000, random);
         String digest =
-                leader.rest().upload(file, "round-" + round).path("digest").asText();
+                leader.rest().upload(file, "round-" + round).path("digest").asString();
         Site.await(other.name() + " has round " + round + ", seed " + SEED, TIMEOUT, () -> {
             try {
                 return Site.digestOf(other, digest).equals(digest);
@@ -92,7 +92,7 @@ class HostileMemberLongIT {
 
     private static boolean isHealthyAndSynced(Agent asked, Agent shown) throws IOException {
         JsonNode row = Site.row(asked, shown.name());
-        return Site.synced(row) && row.at("/health/state").asText().equals("healthy");
+        return Site.synced(row) && row.at("/health/state").asString().equals("healthy");
     }
 
     private static List<String> names(Agent agent) throws IOException {
@@ -100,7 +100,7 @@ class HostileMemberLongIT {
         agent.rest()
                 .get("/hosts")
                 .path("items")
-                .forEach(row -> names.add(row.path("name").asText()));
+                .forEach(row -> names.add(row.path("name").asString()));
         return names;
     }
 }

@@ -3,7 +3,6 @@ package org.bowline.itests.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -25,6 +24,7 @@ import org.bowline.itests.scale.ProcessUsage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs random operations on a group of five hosts: uploads, settings, links, power cuts and full disks. At the same
@@ -89,8 +89,8 @@ class RandomOperationsLongIT {
         return new HostileMember(
                 HostKey.stolenFrom(stolen).context(),
                 leader,
-                Site.row(leader, stolen.name()).path("id").asText(),
-                Site.state(leader).at("/group/id").asText(),
+                Site.row(leader, stolen.name()).path("id").asString(),
+                Site.state(leader).at("/group/id").asString(),
                 content,
                 random.nextLong());
     }
@@ -195,7 +195,7 @@ class RandomOperationsLongIT {
 
     private boolean runningHostsAreSynced() throws IOException {
         for (JsonNode row : leader.rest().get("/hosts").path("items")) {
-            if (!row.path("name").asText().equals(stolen.name()) && !Site.synced(row)) {
+            if (!row.path("name").asString().equals(stolen.name()) && !Site.synced(row)) {
                 return false;
             }
         }
@@ -243,7 +243,7 @@ class RandomOperationsLongIT {
         try {
             RandomFile.write(file, 1 + random.nextInt(16 << 20), random);
             JsonNode item = leader.rest().upload(file, name);
-            acknowledged.put(item.path("digest").asText(), name);
+            acknowledged.put(item.path("digest").asString(), name);
             return true;
         } finally {
             Files.delete(file);
@@ -269,7 +269,7 @@ class RandomOperationsLongIT {
         } else {
             leader.rest()
                     .delete("/hosts/"
-                            + Site.row(leader, follower.name()).path("id").asText());
+                            + Site.row(leader, follower.name()).path("id").asString());
         }
         Site.awaitStandalone(follower);
         Site.link(follower, Site.token(leader), HEALED);
@@ -306,7 +306,7 @@ class RandomOperationsLongIT {
         for (Agent agent : five()) {
             agent.awaitReady();
         }
-        String gone = "/hosts/" + Site.row(leader, stolen.name()).path("id").asText();
+        String gone = "/hosts/" + Site.row(leader, stolen.name()).path("id").asString();
         Site.await(
                 "the stolen host can be forgotten",
                 HEALED,
@@ -322,7 +322,7 @@ class RandomOperationsLongIT {
                 assertThat(Site.digestOf(agent, digest)).as(agent.name()).isEqualTo(digest);
             }
             if (!timeServer.isEmpty()) {
-                assertThat(agent.rest().get(NTP).at("/values/servers/0").asText())
+                assertThat(agent.rest().get(NTP).at("/values/servers/0").asString())
                         .isEqualTo(timeServer);
             }
             assertThat(agent.rest().get("/audit/verify").path("faults"))
@@ -332,6 +332,6 @@ class RandomOperationsLongIT {
     }
 
     private static boolean isHealthyAndSynced(JsonNode row) {
-        return Site.synced(row) && row.at("/health/state").asText().equals("healthy");
+        return Site.synced(row) && row.at("/health/state").asString().equals("healthy");
     }
 }

@@ -1,6 +1,5 @@
 package org.bowline.itests.hostile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +14,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
+import tools.jackson.databind.JsonNode;
 
 /** A TLS connection to an agent's transport that requests one protocol. */
 final class RawTlsConnection implements AutoCloseable {

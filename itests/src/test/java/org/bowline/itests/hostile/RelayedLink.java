@@ -1,11 +1,11 @@
 package org.bowline.itests.hostile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A link attempt that goes through a relay. The leader has three seconds to connect back to the host. If a busy machine
@@ -62,7 +62,7 @@ public final class RelayedLink implements AutoCloseable {
                 return false;
             }
             return List.of("failed", "completed")
-                    .contains(last[0].path("status").asText());
+                    .contains(last[0].path("status").asString());
         });
         return cause(last[0]);
     }
@@ -76,7 +76,7 @@ public final class RelayedLink implements AutoCloseable {
     }
 
     private static String cause(JsonNode link) {
-        return link.path("reason").path("code").asText();
+        return link.path("reason").path("code").asString();
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.bowline.itests.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Scans the SSH port with Debian's {@code ssh-audit}, and checks what {@code ssh} can do there with a linked host's
@@ -67,7 +67,7 @@ class SshScanSlowIT {
     void sshAuditSeesOnlyTheListedAlgorithms() throws Exception {
         JsonNode found = audit();
 
-        assertThat(found.at("/banner/raw").asText()).isEqualTo("SSH-2.0-Bowline");
+        assertThat(found.at("/banner/raw").asString()).isEqualTo("SSH-2.0-Bowline");
         assertThat(algorithms(found, "kex"))
                 .containsExactlyInAnyOrder(
                         "mlkem768x25519-sha256",
@@ -78,7 +78,7 @@ class SshScanSlowIT {
         assertThat(algorithms(found, "enc"))
                 .containsExactlyInAnyOrder("aes256-gcm@openssh.com", "aes128-gcm@openssh.com");
         assertThat(algorithms(found, "mac")).containsExactly("hmac-sha2-256-etm@openssh.com");
-        assertThat(found.path("compression")).extracting(JsonNode::asText).containsExactly("none");
+        assertThat(found.path("compression")).extracting(JsonNode::asString).containsExactly("none");
     }
 
     @Test
@@ -219,7 +219,7 @@ class SshScanSlowIT {
 
     private static Set<String> algorithms(JsonNode found, String kind) {
         Set<String> names = new TreeSet<>();
-        found.path(kind).forEach(each -> names.add(each.path("algorithm").asText(each.asText())));
+        found.path(kind).forEach(each -> names.add(each.path("algorithm").asString(each.asString())));
         return names;
     }
 

@@ -1,6 +1,5 @@
 package org.bowline.itests.hostile;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -8,6 +7,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bowline.base.json.Json;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A pairing token that an attacker has seen, with methods to tamper with it. */
 public record StolenToken(ObjectNode json) {
@@ -24,19 +24,19 @@ public record StolenToken(ObjectNode json) {
     }
 
     String id() {
-        return json.path("id").asText();
+        return json.path("id").asString();
     }
 
     String group() {
-        return json.path("group").asText();
+        return json.path("group").asString();
     }
 
     String issuer() {
-        return json.path("key").asText();
+        return json.path("key").asString();
     }
 
     byte[] otp() {
-        return Base64.getUrlDecoder().decode(json.path("otp").asText());
+        return Base64.getUrlDecoder().decode(json.path("otp").asString());
     }
 
     /** Returns a copy that points to another port. */
@@ -71,7 +71,7 @@ public record StolenToken(ObjectNode json) {
         Map<String, byte[]> forms = new LinkedHashMap<>();
         forms.put("one-time password", otp);
         forms.put("one-time password in base64", latin(base64.encodeToString(otp)));
-        forms.put("one-time password in base64url", latin(json.path("otp").asText()));
+        forms.put("one-time password in base64url", latin(json.path("otp").asString()));
         forms.put("one-time password in hex", latin(HexFormat.of().formatHex(otp)));
         forms.put("token", latin(text()));
         return forms;

@@ -2,7 +2,6 @@ package org.bowline.itests.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.List;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Site;
 import org.bowline.itests.TestAgents;
+import tools.jackson.databind.JsonNode;
 
 /** A leader and two joining hosts. Records every token that the leader displays, and every variant derived from it. */
 final class ThreeHosts implements AutoCloseable {
@@ -121,7 +121,7 @@ final class ThreeHosts implements AutoCloseable {
     }
 
     String id(Agent agent) throws IOException {
-        return Site.row(agent, agent.name()).path("id").asText();
+        return Site.row(agent, agent.name()).path("id").asString();
     }
 
     @Override

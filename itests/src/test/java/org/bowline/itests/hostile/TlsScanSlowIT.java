@@ -2,7 +2,6 @@ package org.bowline.itests.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Scans both of an agent's TLS ports with Debian's testssl.sh and sslscan. */
 class TlsScanSlowIT {
@@ -91,9 +91,9 @@ class TlsScanSlowIT {
         Map<String, String> found = new TreeMap<>();
         Map<String, String> all = new TreeMap<>();
         for (JsonNode finding : Json.MAPPER.readTree(json.toFile())) {
-            String id = finding.path("id").asText().replaceFirst(" .*", "");
-            String severity = finding.path("severity").asText();
-            String text = severity + ": " + finding.path("finding").asText();
+            String id = finding.path("id").asString().replaceFirst(" .*", "");
+            String severity = finding.path("severity").asString();
+            String text = severity + ": " + finding.path("finding").asString();
             all.put(id, text);
             if (!FINE.contains(severity) && !BY_DESIGN.containsKey(id)) {
                 found.put(id, text);

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +20,7 @@ import org.bowline.base.json.Json;
 import org.bowline.itests.Agent;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Shell;
+import tools.jackson.databind.JsonNode;
 
 /** Ordered tests that manage applications on three control-plane nodes. */
 abstract class ApplicationScenario extends KubernetesScenario {
@@ -69,17 +69,17 @@ abstract class ApplicationScenario extends KubernetesScenario {
 
     static String operation(Rest.Response accepted) {
         assertThat(accepted.status()).as("%s", accepted.body()).isEqualTo(202);
-        return accepted.body().path("operation").asText();
+        return accepted.body().path("operation").asString();
     }
 
     /** Waits until an operation has ended with the status, and returns the reason for a failure. */
     String awaitOperation(String id, String status) throws IOException {
         eventually(
-                () -> assertThat(rest().get("/operations/" + id).path("status").asText())
+                () -> assertThat(rest().get("/operations/" + id).path("status").asString())
                         .isIn("completed", "failed"));
         JsonNode operation = rest().get("/operations/" + id);
-        assertThat(operation.path("status").asText()).as("%s", operation).isEqualTo(status);
-        return operation.at("/reason/detail").asText();
+        assertThat(operation.path("status").asString()).as("%s", operation).isEqualTo(status);
+        return operation.at("/reason/detail").asString();
     }
 
     /** Takes a snapshot, and returns its name. */
@@ -88,7 +88,7 @@ abstract class ApplicationScenario extends KubernetesScenario {
     }
 
     void awaitVolume(String claim, String state) {
-        eventually(() -> assertThat(site.volume(claim).path("state").asText())
+        eventually(() -> assertThat(site.volume(claim).path("state").asString())
                 .as("%s", site.volume(claim))
                 .isEqualTo(state));
     }
@@ -98,9 +98,9 @@ abstract class ApplicationScenario extends KubernetesScenario {
         Callable<String> offer = () -> rest().get("/volumes")
                 .path("items")
                 .valueStream()
-                .filter(one -> one.path("volume").asText().equals(volume)
-                        && one.path("state").asText().equals("replaced"))
-                .map(one -> one.at("/newest/name").asText())
+                .filter(one -> one.path("volume").asString().equals(volume)
+                        && one.path("state").asString().equals("replaced"))
+                .map(one -> one.at("/newest/name").asString())
                 .findFirst()
                 .orElse("");
         eventually(() -> assertThat(offer.call()).isNotEmpty());
@@ -112,8 +112,9 @@ abstract class ApplicationScenario extends KubernetesScenario {
         return Json.MAPPER
                 .readTree(site.helm("list", "--all-namespaces", "-o", "json"))
                 .valueStream()
-                .map(one -> one.path("name").asText() + " " + one.path("chart").asText() + " "
-                        + one.path("status").asText())
+                .map(one ->
+                        one.path("name").asString() + " " + one.path("chart").asString() + " "
+                                + one.path("status").asString())
                 .toList();
     }
 

@@ -73,8 +73,8 @@ class ApplicationsIT extends ApplicationScenario {
             assertThat(RequestLoad.get(site.virtualIp(), 8080)).contains("Harbour office", "Thank you");
             assertThat(helmList()).containsExactly("guestbook guestbook-1.1.0 deployed");
             assertThat(edge(2).rest().get("/audit?most=200").findParents("action"))
-                    .filteredOn(line -> line.path("action").asText().equals("application.upgrade"))
-                    .extracting(line -> line.path("outcome").asText())
+                    .filteredOn(line -> line.path("action").asString().equals("application.upgrade"))
+                    .extracting(line -> line.path("outcome").asString())
                     .containsExactlyInAnyOrder("done", "failed");
             tour.uninstall();
         }
@@ -104,7 +104,7 @@ class ApplicationsIT extends ApplicationScenario {
                 .contains("[guestbook-web-", "[guestbook-database-0/");
         assertThat(shell(0, "app:logs guestbook --failure")).contains("Fatal: cannot read");
         assertThat(shell(0, "app:list")).contains("http://" + site.virtualIp() + "/");
-        assertThat(rest().get("/graphs/applications/guestbook").path("id").asText())
+        assertThat(rest().get("/graphs/applications/guestbook").path("id").asString())
                 .isEqualTo("guestbook@guestbook");
     }
 
@@ -122,7 +122,7 @@ class ApplicationsIT extends ApplicationScenario {
                 .doesNotContain(SECRET_LINE);
         assertThat(rest().get("/application-packages/probe/form?application=probe")
                         .path("valuesYaml")
-                        .asText())
+                        .asString())
                 .contains("licence")
                 .doesNotContain(SECRET_LINE);
         assertThat(supportBundle())
@@ -140,7 +140,7 @@ class ApplicationsIT extends ApplicationScenario {
     void theDataSurvivesAStopAndARollbackUndoesADestructiveMigration() throws Exception {
         String read = "exec -n probe probe-0 -- /bin/busybox cat /data/log";
         shell(0, "app:stop probe -y");
-        assertThat(status("probe").path("health").asText()).isEqualTo("stopped");
+        assertThat(status("probe").path("health").asString()).isEqualTo("stopped");
         assertThat(rest().get("/site-status").toString()).contains("1 stopped").doesNotContain("application/probe");
         shell(0, "app:start probe -y");
         long starts = kubectl(read).lines().count();
@@ -157,11 +157,11 @@ class ApplicationsIT extends ApplicationScenario {
         shell(2, "app:uninstall probe --delete-volume note -y");
         shell(0, "app:uninstall probe --delete-volume notes -y");
         eventually(() ->
-                assertThat(rest().get("/applications").findValuesAsText("id")).containsExactly("guestbook"));
+                assertThat(rest().get("/applications").findValuesAsString("id")).containsExactly("guestbook"));
         assertThat(rest().get("/volumes")
                         .path("items")
                         .valueStream()
-                        .map(item -> item.path("claim").asText()))
+                        .map(item -> item.path("claim").asString()))
                 .containsExactly("guestbook/data-guestbook-database-0");
     }
 
@@ -172,8 +172,8 @@ class ApplicationsIT extends ApplicationScenario {
         snapshot("guestbook");
         awaitVolume(CLAIM, "protected");
         guestbook("late entry");
-        oldVolume = site.volume(CLAIM).path("volume").asText();
-        lost = site.agent(status("guestbook").at("/volumes/0/hostName").asText());
+        oldVolume = site.volume(CLAIM).path("volume").asString();
+        lost = site.agent(status("guestbook").at("/volumes/0/hostName").asString());
         assertThat(rest().get("/health").path("outage").asBoolean()).isFalse();
 
         HttpServer webhook = HttpServer.create(new InetSocketAddress(site.lab().address(1), 0), 0);
@@ -199,7 +199,7 @@ class ApplicationsIT extends ApplicationScenario {
         } finally {
             webhook.stop(0);
         }
-        assertThat(status("guestbook").at("/problems/0/detail").asText()).startsWith(cause);
+        assertThat(status("guestbook").at("/problems/0/detail").asString()).startsWith(cause);
 
         assertThat(rest().get("/health").path("outage").asBoolean()).isTrue();
         try (InputStream metrics = rest().open("/metrics")) {
@@ -264,7 +264,7 @@ class ApplicationsIT extends ApplicationScenario {
         assertThat(rest().get("/hosts").path("items")).hasSize(1);
         assertThat(rest().get("/application-packages/guestbook:1.0.0/form?application=guestbook")
                         .path("valuesYaml")
-                        .asText())
+                        .asString())
                 .contains("dark");
         awaitVolume(CLAIM, "unprotected");
     }

@@ -73,7 +73,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
         assertThat(awaitOperation(id, "failed")).contains("Cancelled", "Rolled back");
         site.startAgent(successor);
         assertThat(helmList()).contains("probe probe-1.0.0 deployed");
-        eventually(() -> assertThat(status("probe").path("health").asText()).isEqualTo("healthy"));
+        eventually(() -> assertThat(status("probe").path("health").asString()).isEqualTo("healthy"));
     }
 
     /** Each start of the working revision appends a line to its log file. */
@@ -86,7 +86,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
 
         assertThat(shell(REFUSED, "app:configure probe --set mode=crash --timeout 20 --accept unsigned -y"))
                 .contains("stopped again");
-        assertThat(status("probe").path("health").asText()).isEqualTo("stopped");
+        assertThat(status("probe").path("health").asString()).isEqualTo("stopped");
         assertThat(shell(REFUSED, "app:start probe -y")).contains("roll back");
         shell(0, "app:rollback probe --accept unsigned -y");
 
@@ -103,7 +103,7 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
 
     private Agent awaitSuccessor(String id, Agent killed) throws Exception {
         Callable<String> step = () ->
-                String.join("", rest().get("/operations/" + id).findValuesAsText("message")); // ended steps have none
+                String.join("", rest().get("/operations/" + id).findValuesAsString("message")); // ended steps have none
         eventually(() -> assertThat(step.call()).startsWith("Running on ").doesNotContain(killed.name()));
         return site.agent(step.call().substring("Running on ".length()));
     }
@@ -132,8 +132,8 @@ class ApplicationsModuleLongIT extends ApplicationScenario {
             Files.delete(file);
         }
 
-        assertThat(get("configmap note -n note").at("/data/text").asText()).isEqualTo("{{ kept }}");
-        eventually(() -> assertThat(rest().get("/application-packages").findValuesAsText("file"))
+        assertThat(get("configmap note -n note").at("/data/text").asString()).isEqualTo("{{ kept }}");
+        eventually(() -> assertThat(rest().get("/application-packages").findValuesAsString("file"))
                 .filteredOn(file -> file.startsWith("note"))
                 .containsExactly("note-3.0.0.tar", "note-2.0.0.tar"));
     }

@@ -54,7 +54,7 @@ class BackupScheduleLongIT extends ApplicationScenario {
     void itIsRepeatedOnceTheHostHasReturned() throws Exception {
         site.powerOn(edge(2));
 
-        eventually(() -> assertThat(rest().get("/backups/status").path("file").asText())
+        eventually(() -> assertThat(rest().get("/backups/status").path("file").asString())
                 .contains("-000002-")
                 .doesNotContain("-incomplete"));
         eventually(() -> assertThat(problems()).doesNotContain("site backup"));

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Charts that Helm alone reports as installed although they do not work, or that block their own correction. */
 class ChartCasesLongIT extends ApplicationScenario {
@@ -78,7 +78,7 @@ class ChartCasesLongIT extends ApplicationScenario {
 
         assertThat(upgrade(REFUSED, "daemon", "script: /bin/busybox sleep 2; exit 1"))
                 .contains("Rolled back");
-        eventually(() -> assertThat(status("daemon").path("health").asText()).isEqualTo("healthy"));
+        eventually(() -> assertThat(status("daemon").path("health").asString()).isEqualTo("healthy"));
     }
 
     @Test
@@ -113,7 +113,7 @@ class ChartCasesLongIT extends ApplicationScenario {
                 .contains("queues.example.com");
 
         upgrade(0, "daemon", "hook: ''");
-        assertThat(get("queue orders -n set").path("colour").asText()).isEqualTo("red");
+        assertThat(get("queue orders -n set").path("colour").asString()).isEqualTo("red");
     }
 
     @Test
@@ -127,7 +127,7 @@ class ChartCasesLongIT extends ApplicationScenario {
         assertThat(install(REFUSED, "other", "objects: [" + BALANCER.formatted(6443) + "]"))
                 .contains("the hosts");
         assertThat(install(REFUSED, "other", "strategy: Sometimes")).contains("Kubernetes rejects", "updateStrategy");
-        assertThat(get("namespaces").findValuesAsText("name")).doesNotContain("other");
+        assertThat(get("namespaces").findValuesAsString("name")).doesNotContain("other");
 
         String ingress = """
                 objects:
@@ -158,7 +158,7 @@ class ChartCasesLongIT extends ApplicationScenario {
                       hostPID: true
                       terminationGracePeriodSeconds: 1
                       containers: [{name: main, image: '%s', command: [/bin/busybox, sleep, '600']}]""".formatted(
-                        get("daemonsets -n daemon").findValue("image").asText().replaceFirst("@.*", ""));
+                get("daemonsets -n daemon").findValue("image").asString().replaceFirst("@.*", ""));
 
         assertThat(upgrade(REFUSED, "daemon", pod)).contains("kubeconfig:revoke");
         String label = "label namespace daemon --overwrite pod-security.kubernetes.io/enforce=";
@@ -180,15 +180,16 @@ class ChartCasesLongIT extends ApplicationScenario {
         JsonNode token = rest().post("/tokens", Map.of("name", "ci", "role", "deployer"));
         Rest deployer = new Rest(
                 "https://" + site.virtualIp() + ":" + edge(1).files().ui(),
-                token.path("token").asText());
+                token.path("token").asString());
         JsonNode issued = deployer.post("/cluster/kubeconfigs", Map.of("name", "pipeline"));
-        Path admin = save("admin.conf", issued.path("kubeconfig").asText());
+        Path admin = save("admin.conf", issued.path("kubeconfig").asString());
         kubectl("--kubeconfig=%s create clusterrolebinding own --clusterrole=cluster-admin --user=bowline:kubeconfig:%s"
-                .formatted(admin, issued.path("id").asText()));
+                .formatted(admin, issued.path("id").asString()));
 
-        rest().delete("/tokens/" + token.path("id").asText());
+        rest().delete("/tokens/" + token.path("id").asString());
 
         awaitFailure(read(admin, edge(1), "secrets"), "access-was-revoked");
-        assertThat(rest().get("/cluster/kubeconfigs").findValuesAsText("name")).containsExactly("laptop");
+        assertThat(rest().get("/cluster/kubeconfigs").findValuesAsString("name"))
+                .containsExactly("laptop");
     }
 }

@@ -60,7 +60,7 @@ final class DenyingWebhook implements AutoCloseable {
             String uid = Json.MAPPER
                     .readTree(exchange.getRequestBody().readAllBytes())
                     .at("/request/uid")
-                    .asText();
+                    .asString();
             Object response = Map.of("uid", uid, "allowed", false, "status", Map.of("message", MESSAGE));
             byte[] body = Json.MAPPER.writeValueAsBytes(
                     Map.of("apiVersion", "admission.k8s.io/v1", "kind", "AdmissionReview", "response", response));

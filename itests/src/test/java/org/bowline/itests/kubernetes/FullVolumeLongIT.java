@@ -43,7 +43,7 @@ class FullVolumeLongIT extends ApplicationScenario {
     }
 
     private List<String> containers(String namespace) throws IOException {
-        return get("pods -n " + namespace).findValuesAsText("containerID");
+        return get("pods -n " + namespace).findValuesAsString("containerID");
     }
 
     private long freeMebibytes() throws IOException {
@@ -57,7 +57,7 @@ class FullVolumeLongIT extends ApplicationScenario {
                 .pollInterval(Duration.ofSeconds(5))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(works);
-        assertThat(get("events -A").findValuesAsText("reason"))
+        assertThat(get("events -A").findValuesAsString("reason"))
                 .contains("Started")
                 .doesNotContain("Evicted");
     }
@@ -89,7 +89,7 @@ class FullVolumeLongIT extends ApplicationScenario {
         assertThat(site.on(edge(1), "fallocate -l 20G %s/huge 2>&1 || true".formatted(site.volumePath(DATABASE))))
                 .contains("No space");
 
-        eventually(() -> assertThat(status("guestbook").at("/problems/0/detail").asText())
+        eventually(() -> assertThat(status("guestbook").at("/problems/0/detail").asString())
                 .contains(DATABASE, "filling the disk"));
         assertThat(freeMebibytes()).isGreaterThan(4096);
         awaitRestart(() -> assertThat(guestbook("")).contains("before"));
@@ -117,7 +117,7 @@ class FullVolumeLongIT extends ApplicationScenario {
                 () -> assertThat(kubectl("get events -n files --field-selector reason=FailedCreatePodSandBox -o name"))
                         .contains(get("pods -n files")
                                 .requiredAt("/items/0/metadata/name")
-                                .asText()));
+                                .asString()));
 
         site.on(edge(1), "rm " + site.volumePath(FILES) + "/huge");
 

@@ -3,7 +3,6 @@ package org.bowline.itests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.itests.kubernetes.SiteOperator.APPLICATION;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,6 +33,7 @@ import org.bowline.testkit.safety.Choices;
 import org.bowline.testkit.safety.DataHistory;
 import org.bowline.testkit.safety.SafetyAction;
 import org.bowline.testkit.safety.SafetyTarget;
+import tools.jackson.databind.JsonNode;
 
 /** The example application on packaged agents. Its PostgreSQL is written through the virtual IP and the web server. */
 final class GuestbookTarget implements SafetyTarget {
@@ -90,7 +90,7 @@ final class GuestbookTarget implements SafetyTarget {
             case SNAPSHOT -> operator.rest().post(VOLUMES + "/snapshots", Map.of());
             case RESTORE -> {
                 String name = choices.pick(availableSnapshots().stream()
-                        .map(row -> row.path("name").asText())
+                        .map(row -> row.path("name").asString())
                         .toList());
                 confirmLoss(VOLUMES + "/restore", Map.of("snapshot", name), history);
             }
@@ -150,14 +150,14 @@ final class GuestbookTarget implements SafetyTarget {
     }
 
     private String currentVolume() throws IOException {
-        return operator.rest().get("/volumes").at("/items/0/volume").asText();
+        return operator.rest().get("/volumes").at("/items/0/volume").asString();
     }
 
     private void eraseReplaced() throws IOException {
         for (JsonNode volume : operator.rest().get("/volumes").path("items")) {
-            if (volume.path("state").asText().equals("replaced") && volume.hasNonNull("newest")) {
+            if (volume.path("state").asString().equals("replaced") && volume.hasNonNull("newest")) {
                 operator.confirm(
-                        "DELETE", VOLUMES + "/volumes/" + volume.path("volume").asText(), Map.of("confirm", CLAIM));
+                        "DELETE", VOLUMES + "/volumes/" + volume.path("volume").asString(), Map.of("confirm", CLAIM));
             }
         }
     }
@@ -192,8 +192,8 @@ final class GuestbookTarget implements SafetyTarget {
                 .filter(row -> !row.path("self").asBoolean())
                 .toList();
         operator.prefer(leader);
-        JsonNode node = choices.pick(others, row -> row.path("name").asText());
-        operator.confirm("DELETE", "/cluster/nodes/" + node.path("id").asText(), Map.of());
+        JsonNode node = choices.pick(others, row -> row.path("name").asString());
+        operator.confirm("DELETE", "/cluster/nodes/" + node.path("id").asString(), Map.of());
     }
 
     private void continueAlone(Choices choices, String path, Object body) throws IOException {
@@ -209,7 +209,7 @@ final class GuestbookTarget implements SafetyTarget {
     }
 
     private void restoreEtcd(Choices choices) throws IOException {
-        List<String> names = operator.rest().get("/backups/etcd").findValuesAsText("name");
+        List<String> names = operator.rest().get("/backups/etcd").findValuesAsString("name");
         String backup =
                 choices.pickEarlier(etcdBackups.stream().filter(names::contains).toList());
         operator.restoreEtcd(backup);
@@ -251,7 +251,7 @@ final class GuestbookTarget implements SafetyTarget {
     public void checkpoint() throws IOException {
         for (Agent host : hosts.all()) {
             etcdBackups.add(
-                    host.rest().post("/backups/etcd", Map.of()).path("name").asText());
+                    host.rest().post("/backups/etcd", Map.of()).path("name").asString());
         }
         if (availableSnapshots().isEmpty()) {
             operator.await(
@@ -301,7 +301,7 @@ final class GuestbookTarget implements SafetyTarget {
             JsonNode status = host.rest()
                     .send("GET", APPLICATION, HttpRequest.BodyPublishers.noBody())
                     .body();
-            if (status.path("health").asText().equals("healthy")) {
+            if (status.path("health").asString().equals("healthy")) {
                 return true;
             }
         }
@@ -339,8 +339,8 @@ final class GuestbookTarget implements SafetyTarget {
                 .path("items")
                 .valueStream()
                 .map(row -> new Listed(
-                        row.path("volume").asText(),
-                        row.path("name").asText(),
+                        row.path("volume").asString(),
+                        row.path("name").asString(),
                         row.path("copies").size()))
                 .toList();
     }
@@ -363,7 +363,7 @@ final class GuestbookTarget implements SafetyTarget {
                     readCopy(
                             host,
                             "/snapshot-files/" + CLAIM + "/"
-                                    + snapshot.path("name").asText());
+                                    + snapshot.path("name").asString());
                 }
             }
         }
@@ -371,7 +371,7 @@ final class GuestbookTarget implements SafetyTarget {
 
     /** Listing the root reads the whole tree, but none of the files' data. */
     private static void readCopy(Agent holder, String path) throws IOException {
-        if (holder.rest().get(path).findValuesAsText("name").contains("postgresql")) {
+        if (holder.rest().get(path).findValuesAsString("name").contains("postgresql")) {
             try (InputStream file = holder.rest().open(path + "/content?path=postgresql/global/pg_control")) {
                 assertThat(file.readAllBytes()).hasSize(8192);
             }

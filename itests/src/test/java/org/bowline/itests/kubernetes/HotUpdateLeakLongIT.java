@@ -76,7 +76,7 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
 
     /** Omits that the volume is unprotected, because a single node cannot have a copy of it. */
     private List<String> incidents() throws IOException {
-        return rest().get("/site-status").path("incidents").findValuesAsText("title").stream()
+        return rest().get("/site-status").path("incidents").findValuesAsString("title").stream()
                 .filter(title -> !title.endsWith(" is unprotected"))
                 .toList();
     }
@@ -102,7 +102,7 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
             number++;
             new Rollouts(edge(1), Site.TIMEOUT).all(releases.next(FEATURES, "0.1." + number, number));
             eventually(() ->
-                    assertThat(status("guestbook").path("health").asText()).isEqualTo("healthy"));
+                    assertThat(status("guestbook").path("health").asString()).isEqualTo("healthy"));
             site.complete("/volumes/guestbook/snapshots", Map.of());
             if ((number - 1) % SAMPLE_INTERVAL == 0) {
                 usage();

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Rotates the keys of three control-plane nodes and a worker. */
 class KeyRotationLongIT extends ApplicationScenario {
@@ -48,14 +48,14 @@ class KeyRotationLongIT extends ApplicationScenario {
     type: kubernetes.io/service-account-token
     """));
         eventually(() -> assertThat(secret("robot", "token")).isNotEmpty());
-        etcdBackup = rest().post("/backups/etcd", Map.of()).required("name").asText();
+        etcdBackup = rest().post("/backups/etcd", Map.of()).required("name").asString();
         original = StolenCredentials.copy(site, edge(2));
     }
 
     private String secret(String name, String key) throws IOException {
         return new String(
                 Base64.getDecoder()
-                        .decode(get("secret " + name).path("data").path(key).asText()),
+                        .decode(get("secret " + name).path("data").path(key).asString()),
                 StandardCharsets.UTF_8);
     }
 
@@ -91,7 +91,7 @@ class KeyRotationLongIT extends ApplicationScenario {
                     .as("accepted by %s", node.name())
                     .isEmpty();
         }
-        String id = appliedKeys(edge(1)).path("current").asText();
+        String id = appliedKeys(edge(1)).path("current").asString();
         assertThat(appliedKeys(edge(4))).isEqualTo(appliedKeys(edge(1)));
         assertThat(secret("password", "value")).isEqualTo("unchanged");
         eventually(() -> {
@@ -103,7 +103,7 @@ class KeyRotationLongIT extends ApplicationScenario {
             assertThat(encryptionKeys.lines()).containsExactly("secretbox:v1:key-" + id);
             assertThat(get("configmap -n kube-system extension-apiserver-authentication")
                             .at("/data/client-ca-file")
-                            .asText())
+                            .asString())
                     .containsOnlyOnce("BEGIN CERTIFICATE")
                     .isNotEqualTo(stolen.authority());
             // A pod from before the rotation has the old CA, and a token that Kubernetes has renewed.

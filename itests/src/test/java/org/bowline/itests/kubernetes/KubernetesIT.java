@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -17,6 +16,7 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Follows one Kubernetes cluster from its creation to its deletion, with the steps that guard data, updates and
@@ -48,7 +48,7 @@ class KubernetesIT extends KubernetesScenario {
                     rest().send("PUT", "/uploads/cut.tar", BodyPublishers.ofByteArray(in.readNBytes(1 << 20)));
             assertThat(cut.refusal()).as("%s", cut.body()).isIn("kubernetes-bundle-invalid", "image-invalid");
         }
-        assertThat(rest().get("/content").findValuesAsText("name")).doesNotContain("cut.tar");
+        assertThat(rest().get("/content").findValuesAsString("name")).doesNotContain("cut.tar");
 
         oldBundle = site.upload(Inputs.bundle(Inputs.PREVIOUS_VERSION));
         newBundle = site.upload(Inputs.bundle(Inputs.VERSION));
@@ -64,7 +64,7 @@ class KubernetesIT extends KubernetesScenario {
 
         site.installHello(NODES);
 
-        assertThat(get("service hello").at("/status/loadBalancer/ingress/0/ip").asText())
+        assertThat(get("service hello").at("/status/loadBalancer/ingress/0/ip").asString())
                 .isEqualTo(site.virtualIp());
         assertThat(RequestLoad.get(site.virtualIp(), 80)).startsWith("hello-");
     }
@@ -78,10 +78,10 @@ class KubernetesIT extends KubernetesScenario {
 
         assertThat(kubectl("logs job/fetch")).contains("hello-");
         JsonNode db = get("pod db-0");
-        assertThat(db.at("/spec/nodeName").asText()).isEqualTo(worker.name());
+        assertThat(db.at("/spec/nodeName").asString()).isEqualTo(worker.name());
         eventually(() -> assertThat(inDatabase("nslookup -type=a db-0.db.default.svc.cluster.local"))
-                .contains(db.at("/status/podIP").asText()));
-        for (String podIp : get("pods -l app=hello").findValuesAsText("podIP")) {
+                .contains(db.at("/status/podIP").asString()));
+        for (String podIp : get("pods -l app=hello").findValuesAsString("podIP")) {
             assertThat(inDatabase("timeout 20 wget -qO- http://" + podIp + ":8080"))
                     .startsWith("hello-");
         }
@@ -90,7 +90,7 @@ class KubernetesIT extends KubernetesScenario {
                     .startsWith("hello-"));
         }
         inDatabase("echo precious >/data/row && dd if=/dev/zero of=/data/table bs=1024 count=3072 && sync");
-        volume = get("pvc data-db-0").at("/spec/volumeName").asText();
+        volume = get("pvc data-db-0").at("/spec/volumeName").asString();
         assertDataIsOnTheWorker();
     }
 
@@ -146,13 +146,13 @@ class KubernetesIT extends KubernetesScenario {
         assertThat(shell(holder, "kubectl get nodes -o name").lines()).hasSize(NODES);
         Rest atVirtualIp =
                 new Rest("https://" + site.virtualIp() + ":" + holder.files().ui(), holder.token());
-        assertThat(atVirtualIp.get("/cluster/status").path("virtualIpHolder").asText())
+        assertThat(atVirtualIp.get("/cluster/status").path("virtualIpHolder").asString())
                 .isEqualTo(holder.name());
 
         JsonNode issued = rest().post("/cluster/kubeconfigs", Map.of("name", "lost laptop"));
-        String listSecrets = read(save("lost.conf", issued.path("kubeconfig").asText()), edge(2), "secrets");
+        String listSecrets = read(save("lost.conf", issued.path("kubeconfig").asString()), edge(2), "secrets");
         eventually(() -> assertThat(kubectl(listSecrets)).contains("SecretList"));
-        rest().delete("/cluster/kubeconfigs/" + issued.path("id").asText());
+        rest().delete("/cluster/kubeconfigs/" + issued.path("id").asString());
 
         awaitFailure(listSecrets, "access-was-revoked");
         assertThat(kubectl("get secrets")).contains("password");
@@ -168,7 +168,7 @@ class KubernetesIT extends KubernetesScenario {
             site.killAgent(holder);
             site.startAgent(holder);
             eventually(() -> assertThat(
-                            holder.rest().get("/cluster/status").path("health").asText())
+                            holder.rest().get("/cluster/status").path("health").asString())
                     .isEqualTo("healthy"));
             awaitHealthy(NODES);
         });
@@ -188,10 +188,10 @@ class KubernetesIT extends KubernetesScenario {
         for (Agent agent : controlPlane()) {
             assertThat(kubectl("--server=https://" + site.host(agent).address() + ":6443 get --raw /version"))
                     .contains("v" + Inputs.VERSION);
-            assertThat(agent.rest().get("/backups/etcd").findValuesAsText("name"))
+            assertThat(agent.rest().get("/backups/etcd").findValuesAsString("name"))
                     .anyMatch(name -> name.endsWith("-before-upgrade"));
         }
-        eventually(() -> assertThat(get("nodes").findValuesAsText("containerRuntimeVersion"))
+        eventually(() -> assertThat(get("nodes").findValuesAsString("containerRuntimeVersion"))
                 .hasSize(NODES)
                 .allMatch(version -> version.startsWith("containerd://2")));
         assertThat(dryRun("POST", "/cluster/upgrade", upgradeTo(oldBundle))).contains("upgrade-refused");
@@ -227,21 +227,21 @@ class KubernetesIT extends KubernetesScenario {
 
         eventually(() -> {
             JsonNode status = rest().get("/cluster/status");
-            assertThat(status.path("health").asText()).isEqualTo("degraded");
+            assertThat(status.path("health").asString()).isEqualTo("degraded");
             assertThat(status.at("/problems/0").toString()).contains(worker.name(), CLAIM);
             assertThat(status.path("workloads"))
-                    .filteredOn(workload -> workload.path("name").asText().equals("default/db"))
+                    .filteredOn(workload -> workload.path("name").asString().equals("default/db"))
                     .extracting(workload -> workload.path("ready").asInt())
                     .containsExactly(0);
         });
         // The nodes notice the loss before the group does, and only then does a removal skip the move of the data.
-        eventually(() -> assertThat(ClusterCalls.current(edge(1)).findValuesAsText("state"))
+        eventually(() -> assertThat(ClusterCalls.current(edge(1)).findValuesAsString("state"))
                 .contains("away"));
     }
 
     private JsonNode listedVolume() throws IOException {
         JsonNode items = rest().get("/volumes").path("items");
-        assertThat(items.valueStream().map(item -> item.path("volume").asText()))
+        assertThat(items.valueStream().map(item -> item.path("volume").asString()))
                 .containsExactly(volume);
         return items.get(0);
     }
@@ -263,10 +263,10 @@ class KubernetesIT extends KubernetesScenario {
         site.powerOn(worker);
         eventually(() -> assertClean(worker));
         assertDataIsOnTheWorker();
-        eventually(() -> assertThat(get("pod db-0").at("/status/conditions").findValuesAsText("reason"))
+        eventually(() -> assertThat(get("pod db-0").at("/status/conditions").findValuesAsString("reason"))
                 .contains("Unschedulable"));
-        assertThat(get("pvc data-db-0").at("/spec/volumeName").asText()).isEqualTo(volume);
-        assertThat(listedVolume().path("state").asText()).isEqualTo("unavailable");
+        assertThat(get("pvc data-db-0").at("/spec/volumeName").asString()).isEqualTo(volume);
+        assertThat(listedVolume().path("state").asString()).isEqualTo("unavailable");
     }
 
     @Test
@@ -281,7 +281,7 @@ class KubernetesIT extends KubernetesScenario {
                     .as("sockets on %s", agent.name())
                     .doesNotContain("/run/containerd/s/", "/run/nri/");
         }
-        assertThat(listedVolume().path("claim").asText()).isEqualTo(CLAIM);
+        assertThat(listedVolume().path("claim").asString()).isEqualTo(CLAIM);
         assertDataIsOnTheWorker();
     }
 

@@ -110,7 +110,7 @@ class KubernetesNodesLongIT extends KubernetesScenario {
         String backup = Json.MAPPER
                 .readTree(shell(server, "backup:etcd --create -o json"))
                 .required("name")
-                .asText();
+                .asString();
         assertThat(shell(server, "backup:etcd")).contains(backup);
         assertThat(shell(server, "cluster:recover --dry-run --backup " + backup))
                 .contains(backup);
@@ -125,7 +125,7 @@ class KubernetesNodesLongIT extends KubernetesScenario {
         assertThat(worker.rest().change("/config/bowline.host", "*", values).status())
                 .isEqualTo(200);
 
-        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("hostName"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsString("hostName"))
                 .contains(NEW_NAME));
         awaitHealthy(NODES);
         assertThat(kubectl("get nodes -o name").lines()).hasSize(NODES).contains("node/" + worker.name());

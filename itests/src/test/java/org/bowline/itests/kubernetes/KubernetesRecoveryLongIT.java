@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Changes and damages one Kubernetes cluster, which must keep its objects and serve its application again. */
 class KubernetesRecoveryLongIT extends KubernetesScenario {
@@ -66,7 +66,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         return get("configmaps --server=https://" + site.host(server).address() + ":6443")
                 .path("items")
                 .valueStream()
-                .map(item -> item.at("/metadata/name").asText())
+                .map(item -> item.at("/metadata/name").asString())
                 .toList();
     }
 
@@ -93,14 +93,14 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     void aControlPlaneNodeIsDrainedRemovedAndAddedAgain() throws Exception {
         // Moving the virtual IP would break the connections that are open.
         Agent leaving = virtualIpHolder() == edge(3) ? edge(2) : edge(3);
-        assertThat(get("pods -l app=hello").findValuesAsText("nodeName")).contains(leaving.name());
+        assertThat(get("pods -l app=hello").findValuesAsString("nodeName")).contains(leaving.name());
 
         withoutFailedRequests(() -> {
             submit("DELETE", "/cluster/nodes/" + id(leaving), Map.of());
             awaitHealthy(NODES - 1);
             eventually(() -> assertClean(leaving));
         });
-        assertThat(get("pods -l app=hello").findValuesAsText("nodeName")).doesNotContain(leaving.name());
+        assertThat(get("pods -l app=hello").findValuesAsString("nodeName")).doesNotContain(leaving.name());
 
         addNode(leaving, "control-plane");
         awaitWorking();
@@ -129,12 +129,12 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
                 .as("holders of the old address")
                 .isEmpty());
         eventually(() ->
-                assertThat(rest().get("/cluster/status").path("api").asText()).contains(virtualIp));
+                assertThat(rest().get("/cluster/status").path("api").asString()).contains(virtualIp));
         awaitWorking();
         site.fetchKubeconfig();
         eventually(() -> assertThat(get("service hello")
                         .at("/status/loadBalancer/ingress/0/ip")
-                        .asText())
+                        .asString())
                 .isEqualTo(virtualIp));
     }
 
@@ -177,7 +177,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         awaitWorking();
         for (Agent node : List.of(edge(1), edge(2), edge(3), edge(5))) {
             eventually(() -> assertThat(
-                            get("node " + node.name()).at("/status/addresses").findValuesAsText("address"))
+                            get("node " + node.name()).at("/status/addresses").findValuesAsString("address"))
                     .contains(site.host(node).address()));
         }
     }
@@ -203,7 +203,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
     private void recoverQuorum() throws IOException {
         eventually(() -> {
-            assertThat(rest().get("/cluster/status").path("health").asText()).isEqualTo("down");
+            assertThat(rest().get("/cluster/status").path("health").asString()).isEqualTo("down");
             assertThat(dryRun("POST", RECOVER, Map.of())).isEmpty();
         });
         recover(Map.of("confirm", "edge"));
@@ -213,10 +213,10 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
     private void recover(Map<String, String> request) throws IOException {
         String path =
-                "/operations/" + rest().post(RECOVER, request).required("id").asText();
+                "/operations/" + rest().post(RECOVER, request).required("id").asString();
         eventually(() -> {
             JsonNode operation = rest().get(path);
-            assertThat(operation.path("status").asText()).as("%s", operation).isEqualTo("completed");
+            assertThat(operation.path("status").asString()).as("%s", operation).isEqualTo("completed");
         });
     }
 
@@ -230,7 +230,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
             Path log = server.base().resolve("data/kubernetes/node/etcd/member/wal");
             site.on(server, "rm -r %s && pkill -KILL -x etcd".formatted(log));
         }
-        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("etcd"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsString("etcd"))
                 .contains("damaged"));
 
         recoverQuorum();
@@ -244,7 +244,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     @Test
     @Order(10)
     void aBackupIsRestored() throws IOException {
-        String backup = rest().post("/backups/etcd", Map.of()).path("name").asText();
+        String backup = rest().post("/backups/etcd", Map.of()).path("name").asString();
         kubectl("delete configmap original");
         kubectl("create configmap after-backup");
         // Its pod never starts, so the cluster becomes healthy only if the agent's cache forgets it.
@@ -274,8 +274,8 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         eventually(() -> {
             followHigherTakeover(List.of(edge(2)));
             assertThat(edge(2).rest().get("/cluster/status").path("nodes"))
-                    .filteredOn(node -> node.path("name").asText().equals("edge-2"))
-                    .extracting(node -> node.path("etcd").asText())
+                    .filteredOn(node -> node.path("name").asString().equals("edge-2"))
+                    .extracting(node -> node.path("etcd").asString())
                     .containsExactly("no-quorum");
             assertThat(site.on(edge(2), "pgrep -x etcd || true")).isEmpty();
         });
@@ -290,7 +290,7 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
         site.powerOn(edge(1), edge(3));
         eventually(() -> {
             followHigherTakeover(controlPlane());
-            assertThat(rest().get("/cluster/status").path("health").asText()).isEqualTo("healthy");
+            assertThat(rest().get("/cluster/status").path("health").asString()).isEqualTo("healthy");
         });
         awaitWorking();
     }
@@ -326,8 +326,8 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
 
         for (Agent server : returning) {
             eventually(() -> assertThat(server.rest().get("/cluster/status").path("nodes"))
-                    .filteredOn(node -> node.path("name").asText().equals(server.name()))
-                    .extracting(node -> node.path("etcd").asText())
+                    .filteredOn(node -> node.path("name").asString().equals(server.name()))
+                    .extracting(node -> node.path("etcd").asString())
                     .containsAnyOf("leader", "follower"));
             // The takeover is announced with a backoff, so it can arrive after etcd has started.
             eventually(() -> assertThat(server.rest()

@@ -3,7 +3,6 @@ package org.bowline.itests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 /** Ordered tests that share one site. The hosts 1 to 3 start as control-plane nodes, and host 4 as a worker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -88,7 +88,7 @@ abstract class KubernetesScenario {
         Rest.Response plan = rest().send(method, path + "?dryRun=true", Rest.json(body));
         return plan.status() >= 400
                 ? List.of(plan.refusal())
-                : plan.body().path("missing").findValuesAsText("code");
+                : plan.body().path("missing").findValuesAsString("code");
     }
 
     /** Requests a cluster change once, as soon as its dry run passes. */
@@ -113,16 +113,16 @@ abstract class KubernetesScenario {
     void awaitHealthy(int nodes) {
         eventually(() -> {
             JsonNode cluster = rest().get("/cluster").path("cluster");
-            assertThat(cluster.path("state").asText()).as("%s", cluster).isEqualTo("running");
+            assertThat(cluster.path("state").asString()).as("%s", cluster).isEqualTo("running");
             assertThat(cluster.path("nodes"))
-                    .extracting(node -> node.path("state").asText())
+                    .extracting(node -> node.path("state").asString())
                     .hasSize(nodes)
                     .containsOnly("running");
             JsonNode status = rest().get("/cluster/status");
-            assertThat(status.path("health").asText())
+            assertThat(status.path("health").asString())
                     .as("%s", status.path("problems"))
                     .isEqualTo("healthy");
-            assertThat(status.findValuesAsText("condition")).hasSize(nodes).containsOnly("Ready");
+            assertThat(status.findValuesAsString("condition")).hasSize(nodes).containsOnly("Ready");
             assertThat(status.path("workloads"))
                     .as("the health ignores the workloads of applications")
                     .allMatch(one ->
@@ -132,7 +132,7 @@ abstract class KubernetesScenario {
 
     void awaitVersion(String version) throws IOException {
         site.awaitSettled();
-        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("version"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsString("version"))
                 .isNotEmpty()
                 .allMatch(kubelet -> kubelet.startsWith("v" + version)));
     }
@@ -184,7 +184,7 @@ abstract class KubernetesScenario {
                 .valueStream()
                 .filter(pod -> pod.at("/status/containerStatuses/0/ready").asBoolean())
                 .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
-                .map(pod -> pod.at("/spec/nodeName").asText())
+                .map(pod -> pod.at("/spec/nodeName").asString())
                 .toList();
     }
 
@@ -214,8 +214,8 @@ abstract class KubernetesScenario {
         assertThat(found).hasSize(DAEMONS);
         for (JsonNode pod : get("pods --all-namespaces").path("items")) {
             JsonNode containers = pod.at("/status/containerStatuses");
-            found.add(pod.at("/metadata/name").asText() + " " + containers.findValuesAsText("containerID")
-                    + " restarts " + containers.findValuesAsText("restartCount"));
+            found.add(pod.at("/metadata/name").asString() + " " + containers.findValuesAsString("containerID")
+                    + " restarts " + containers.findValuesAsString("restartCount"));
         }
         return found.stream().sorted().toList();
     }

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +24,7 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Upgrades and reboots three control-plane nodes and a worker while an application serves requests. */
 class MaintenanceLongIT extends KubernetesScenario {
@@ -65,10 +65,11 @@ class MaintenanceLongIT extends KubernetesScenario {
 
         submit("POST", "/cluster/upgrade", upgradeTo(newBundle));
 
-        eventually(() ->
-                assertThat(ClusterCalls.current(edge(2)).path("state").asText()).isEqualTo("upgrade-stopped"));
-        assertThat(ClusterCalls.current(edge(2)).at("/nodes/0/reason").asText()).contains("edge-1");
-        assertThat(get("nodes").findValuesAsText("kubeletVersion")).containsOnlyOnce("v" + Inputs.VERSION);
+        eventually(() -> assertThat(ClusterCalls.current(edge(2)).path("state").asString())
+                .isEqualTo("upgrade-stopped"));
+        assertThat(ClusterCalls.current(edge(2)).at("/nodes/0/reason").asString())
+                .contains("edge-1");
+        assertThat(get("nodes").findValuesAsString("kubeletVersion")).containsOnlyOnce("v" + Inputs.VERSION);
         withoutFailedRequests(() -> {
             site.on(edge(1), "iptables -F INPUT");
             awaitVersion(Inputs.VERSION);
@@ -112,12 +113,12 @@ class MaintenanceLongIT extends KubernetesScenario {
         withoutFailedRequests(() -> {
             String id = rest().post("/site/reboot", Map.of("confirm", "4 hosts"))
                     .path("id")
-                    .asText();
+                    .asString();
             while (rebooted.size() < NODES) {
                 rebooted.add(rebootNext(rebooted));
             }
             eventually(() -> assertThat(
-                            rest().get("/operations/" + id).path("status").asText())
+                            rest().get("/operations/" + id).path("status").asString())
                     .isEqualTo("completed"));
         });
 

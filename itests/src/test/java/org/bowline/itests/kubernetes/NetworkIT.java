@@ -86,7 +86,7 @@ class NetworkIT extends NetworkScenario {
 
     /** Returns the attempts that get through, although none should. */
     private Set<Attempt> intrusions() throws IOException {
-        String service = get("service database").at("/spec/clusterIP").asText();
+        String service = get("service database").at("/spec/clusterIP").asString();
         List<Attempt> attempts = new ArrayList<>();
         for (boolean tcp : List.of(true, false)) {
             for (String target : List.of(database.address(), web.address(), service)) {
@@ -118,7 +118,7 @@ class NetworkIT extends NetworkScenario {
     @Order(1)
     void theLanReachesOnlyTheDocumentedPorts() throws IOException {
         publish("database", "database", 80, Map.of("type", "ClusterIP"));
-        awaitOpen(web.network(), get("service database").at("/spec/clusterIP").asText(), 80);
+        awaitOpen(web.network(), get("service database").at("/spec/clusterIP").asString(), 80);
 
         assertThat(intrusions()).isEmpty();
         assertThat(scan(lan, address(1), IntStream.rangeClosed(1, 65535), SILENCE))
@@ -349,7 +349,7 @@ class NetworkIT extends NetworkScenario {
                 .doesNotContainPattern("(?m)^\\s*drop$");
         stranger.run("ip route replace default via " + address(2));
         awaitOpen(lan, site.virtualIp(), 8080);
-        assertThat(connect(lan, get("pod web").at("/status/podIP").asText(), 80))
+        assertThat(connect(lan, get("pod web").at("/status/podIP").asString(), 80))
                 .isEmpty();
     }
 

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import org.bowline.itests.kubernetes.Connections.Attempt;
 import org.bowline.itests.kubernetes.PolicyModel.Party;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares real connections with the {@link PolicyModel}: between nine pods in three namespaces on two nodes, directly
@@ -115,7 +115,7 @@ class NetworkPolicyLongIT extends NetworkScenario {
         NetworkNamespace host = NetworkNamespace.of(site.lab(), server.node().name());
         String own = server.pod().namespace() + "/" + server.pod().name();
         for (JsonNode port : server.service().path("ports")) {
-            String protocol = port.path("protocol").asText();
+            String protocol = port.path("protocol").asString();
             boolean tcp = protocol.equals("TCP");
             int number = port.path("targetPort").asInt();
             for (Member client : members) {
@@ -131,7 +131,7 @@ class NetworkPolicyLongIT extends NetworkScenario {
                                 name,
                                 client.pod().network(),
                                 tcp,
-                                server.service().path("clusterIP").asText(),
+                                server.service().path("clusterIP").asString(),
                                 SERVICE_OFFSET + number),
                         allowed);
             }

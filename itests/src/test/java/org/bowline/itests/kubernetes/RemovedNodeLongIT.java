@@ -33,7 +33,7 @@ class RemovedNodeLongIT extends KubernetesScenario {
         String id = SiteOperator.id(edge(3));
         SiteOperator.accepted(
                 edge(3).rest().change("/config/bowline.host", "*", Map.of("values", Map.of("name", "gate"))));
-        eventually(() -> assertThat(edge(1).rest().get("/hosts").findValuesAsText("name"))
+        eventually(() -> assertThat(edge(1).rest().get("/hosts").findValuesAsString("name"))
                 .contains("gate"));
         hosts.powerOff(edge(3));
         remove(id, "first");
@@ -63,7 +63,7 @@ class RemovedNodeLongIT extends KubernetesScenario {
 
     /** Afterwards, creates a ConfigMap that the node's etcd data lacks. */
     private void remove(String id, String configMap) throws IOException {
-        eventually(() -> assertThat(operator.rest().get("/cluster").findValuesAsText("state"))
+        eventually(() -> assertThat(operator.rest().get("/cluster").findValuesAsString("state"))
                 .contains("away"));
         eventually(() -> operator.confirm("DELETE", "/cluster/nodes/" + id, Map.of()));
         eventually(() ->

@@ -66,7 +66,7 @@ abstract class RowsScenario extends ApplicationScenario {
     }
 
     String volume() throws IOException {
-        return site.volume(claim()).path("volume").asText();
+        return site.volume(claim()).path("volume").asString();
     }
 
     String inPod(String script) throws IOException {
@@ -89,7 +89,7 @@ abstract class RowsScenario extends ApplicationScenario {
     }
 
     String podUid() throws IOException {
-        return get("pod rows-0 -n " + namespace).at("/metadata/uid").asText();
+        return get("pod rows-0 -n " + namespace).at("/metadata/uid").asString();
     }
 
     /** Changes a field of the snapshot settings until the test ends. */

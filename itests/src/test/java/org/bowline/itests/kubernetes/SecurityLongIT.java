@@ -61,7 +61,7 @@ class SecurityLongIT extends KubernetesScenario {
     @Order(2)
     void theAuditLogNamesASecretButNotItsValue() throws IOException {
         kubectl("create secret generic till --from-literal=pin=open-sesame!");
-        String encoded = get("secret till").at("/data/pin").asText();
+        String encoded = get("secret till").at("/data/pin").asString();
 
         eventually(() -> assertThat(shell(server, "cluster:logs edge-1 --component audit"))
                 .contains("200 get /api/v1/namespaces/default/secrets/till"));
@@ -101,7 +101,7 @@ class SecurityLongIT extends KubernetesScenario {
     @Test
     @Order(4)
     void aWorkerCannotTouchVolumesRunHooksOrForgeSnapshots() throws IOException {
-        String volume = site.volume(CLAIM).path("volume").asText();
+        String volume = site.volume(CLAIM).path("volume").asString();
         String source = "{'claim':'%s','volume':'%s','host':'%s'}".formatted(CLAIM, volume, id(server));
         assertRefused(
                 "volumes/1",
@@ -148,7 +148,8 @@ class SecurityLongIT extends KubernetesScenario {
     @Test
     @Order(7)
     void aKubeletCannotAttractAnotherHostsVolumesOrKeepItsNode() throws IOException {
-        assertThat(get("pv").findValue("nodeAffinity").findValuesAsText("key")).containsExactly(HOST_LABEL);
+        assertThat(get("pv").findValue("nodeAffinity").findValuesAsString("key"))
+                .containsExactly(HOST_LABEL);
         String asKubelet = "--kubeconfig=%s --server=https://%s:6443 "
                 .formatted(
                         save("kubelet.conf", site.on(worker, "cat " + CONFIG + "kubelet.conf")),
@@ -174,7 +175,7 @@ class SecurityLongIT extends KubernetesScenario {
     @Test
     @Order(8)
     void kubeProxyCannotLockItselfOutOfTheApi() throws IOException {
-        String api = get("service kubernetes").at("/spec/clusterIP").asText();
+        String api = get("service kubernetes").at("/spec/clusterIP").asString();
         String map = " ip kube-proxy no-endpoint-services";
         site.on(
                 worker,
@@ -204,7 +205,7 @@ class SecurityLongIT extends KubernetesScenario {
 
         kubectl("create ingress web --rule=web.example.com/=kubernetes:443");
         eventually(() -> assertThat(site.on(server, "ps -e -o comm=")).contains("traefik"));
-        assertThat(get("daemonsets -n kube-system").findValuesAsText("image"))
+        assertThat(get("daemonsets -n kube-system").findValuesAsString("image"))
                 .allMatch(image -> image.contains("@sha256:"));
     }
 }

@@ -3,7 +3,6 @@ package org.bowline.itests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Breaks what Bowline checks or repairs, on three control-plane nodes and a worker. */
 class SelfRepairLongIT extends KubernetesScenario {
@@ -49,9 +49,9 @@ class SelfRepairLongIT extends KubernetesScenario {
     /** Waits until the status, the worker's Cluster tile, the Overview and the metrics all report the root cause. */
     private void awaitProblem(String... texts) {
         eventually(() -> {
-            assertThat(rest().get("/cluster/status").at("/problems/0/detail").asText())
+            assertThat(rest().get("/cluster/status").at("/problems/0/detail").asString())
                     .contains(texts);
-            assertThat(worker.rest().get("/cluster").at("/cluster/degraded").asText())
+            assertThat(worker.rest().get("/cluster").at("/cluster/degraded").asString())
                     .contains(texts);
             assertThat(edge(2).rest().get("/site-problems").toString()).contains(texts);
             try (InputStream metrics = rest().open("/metrics")) {
@@ -63,8 +63,8 @@ class SelfRepairLongIT extends KubernetesScenario {
 
     private static List<String> repairs(Agent agent) throws IOException {
         return agent.rest().get("/audit?most=200").findParents("action").stream()
-                .filter(line -> line.path("action").asText().equals("kubernetes.repair"))
-                .map(line -> line.path("detail").asText())
+                .filter(line -> line.path("action").asString().equals("kubernetes.repair"))
+                .map(line -> line.path("detail").asString())
                 .toList();
     }
 
@@ -80,7 +80,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         JsonNode result = rest().post("/cluster/check", Map.of());
 
         assertThat(result.path("problems")).isEmpty();
-        assertThat(result.findValuesAsText("volume")).hasSize(NODES).containsOnly("passed");
+        assertThat(result.findValuesAsString("volume")).hasSize(NODES).containsOnly("passed");
         eventually(() -> assertThat(get("pv,pvc -A").path("items")).isEmpty());
         assertThat(shell(edge(2), "cluster:check")).contains("has passed all checks");
         for (Agent agent : site.agents()) {
@@ -94,7 +94,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         site.on(worker, "iptables -I FORWARD -j REJECT");
 
         awaitProblem("edge-4", "-A FORWARD -j REJECT");
-        assertThat(rest().get("/applications/hello").path("health").asText()).isEqualTo("degraded");
+        assertThat(rest().get("/applications/hello").path("health").asString()).isEqualTo("degraded");
         assertThat(rest().post("/cluster/check", Map.of()).path("passed").asBoolean(true))
                 .isFalse();
 
@@ -171,7 +171,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         site.powerOn(edge(3));
 
         awaitProblem("edge-3", "data of etcd is damaged", "Check the disk");
-        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsText("condition"))
+        eventually(() -> assertThat(rest().get("/cluster/status").findValuesAsString("condition"))
                 .containsOnly("Ready"));
         eventually(() -> assertThat(site.on(edge(3), "ps -e -o comm=")).contains("coredns"));
         assertThat(edge(3).rest()
@@ -204,7 +204,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         // This kubelet is healthy, but the first node that has an application's pod rejects it.
         configure("kubelet-flags", "--max-pods=1");
         awaitProblem("were reverted on");
-        assertThat(rest().get("/cluster/status").at("/problems/0/detail").asText())
+        assertThat(rest().get("/cluster/status").at("/problems/0/detail").asString())
                 .contains(" pod ");
         configure("kubelet-flags", "");
         awaitHealthy(NODES);
@@ -241,7 +241,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         eventually(() -> assertThat(worker.rest()
                         .get("/cluster")
                         .at("/cluster/health/state")
-                        .asText())
+                        .asString())
                 .isEqualTo("down"));
         awaitProblem("kube-apiserver");
         for (Agent agent : controlPlane()) {
@@ -276,7 +276,7 @@ class SelfRepairLongIT extends KubernetesScenario {
         assertThat(node.resolve("etcd.before-rebuild/member/snap/db")).isNotEmptyFile();
         assertThat(get("service kube-dns -n kube-system")
                         .at("/spec/selector/k8s-app")
-                        .asText())
+                        .asString())
                 .isEqualTo("kube-dns");
     }
 
@@ -322,7 +322,7 @@ class SelfRepairLongIT extends KubernetesScenario {
 
         eventually(() -> assertThat(Instant.parse(get("lease edge-4 -n kube-node-lease")
                         .at("/spec/renewTime")
-                        .asText()))
+                        .asString()))
                 .as("longer than Kubernetes usually waits")
                 .isBefore(Instant.now().minusSeconds(90)));
 

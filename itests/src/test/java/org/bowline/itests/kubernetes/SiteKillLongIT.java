@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import org.bowline.itests.release.Releases;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The host that applies the example site package is killed, or loses its power, during each step. */
 class SiteKillLongIT extends ApplicationScenario {
@@ -42,7 +42,7 @@ class SiteKillLongIT extends ApplicationScenario {
         Map<String, ?> request = Map.of("source", "ferry:1", "variables", variables);
         eventually(() -> assertThat(dryRun("POST", "/site/apply", request)).isEmpty());
         rest().post("/site/apply?accept=unsigned", request);
-        operation = rest().get("/site/apply").at("/last/operation").asText();
+        operation = rest().get("/site/apply").at("/last/operation").asString();
     }
 
     /** The site module starts a moment after a restarted agent is ready. */
@@ -59,12 +59,12 @@ class SiteKillLongIT extends ApplicationScenario {
     private Agent awaitStep(String title) throws IOException {
         Site.await("the step " + title + " has begun", LIMIT, () -> {
             JsonNode now = readOperation();
-            assertThat(now.path("status").asText()).as("%s", now).isNotEqualTo("failed");
-            return now.findValuesAsText("title").stream().anyMatch(step -> step.startsWith(title));
+            assertThat(now.path("status").asString()).as("%s", now).isNotEqualTo("failed");
+            return now.findValuesAsString("title").stream().anyMatch(step -> step.startsWith(title));
         });
         JsonNode steps = readOperation().path("steps");
         System.out.println("Interrupting " + steps.get(steps.size() - 1));
-        String owner = steps.get(steps.size() - 1).path("host").asText();
+        String owner = steps.get(steps.size() - 1).path("host").asString();
         for (Agent agent : site.agents()) {
             if (ClusterCalls.id(site.running().get(0), agent).equals(owner)) {
                 return agent;
@@ -97,8 +97,8 @@ class SiteKillLongIT extends ApplicationScenario {
     @Order(2)
     void allHostsLosePowerWhileTheClusterForms() throws Exception {
         awaitStep("Create");
-        eventually(() ->
-                assertThat(rest().get("/cluster").at("/cluster/state").asText()).isEqualTo("forming"));
+        eventually(() -> assertThat(rest().get("/cluster").at("/cluster/state").asString())
+                .isEqualTo("forming"));
 
         for (Agent agent : site.agents()) {
             site.powerOff(agent);

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.bowline.itests.ClusterCalls;
 import org.bowline.itests.Rest;
 import org.bowline.itests.Site;
 import org.bowline.testkit.safety.SafetyTarget;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Does over REST what the operator of a damaged site would do. Hosts can be renamed, so it uses their ids. Not
@@ -75,7 +75,7 @@ final class SiteOperator {
     }
 
     static String id(Agent host) throws IOException {
-        return self(host).path("id").asText();
+        return self(host).path("id").asString();
     }
 
     /** Requests a plan, shows it to the reviewer, and executes exactly that plan. */
@@ -104,7 +104,7 @@ final class SiteOperator {
     static JsonNode accepted(Rest.Response response) throws IOException {
         if (response.status() >= 400) {
             throw new IOException(
-                    response.refusal() + ": " + response.body().path("detail").asText());
+                    response.refusal() + ": " + response.body().path("detail").asString());
         }
         return response.body();
     }
@@ -112,13 +112,13 @@ final class SiteOperator {
     /** Waits until an operation that the leader has accepted has ended, and throws if it has failed. */
     void await(JsonNode id) throws IOException {
         Rest rest = rest();
-        String path = "/operations/" + id.asText();
+        String path = "/operations/" + id.asString();
         Site.await(
                 path + " has ended",
                 Site.TIMEOUT,
-                () -> rest.get(path + "?wait=10").path("status").asText().matches("completed|failed"));
+                () -> rest.get(path + "?wait=10").path("status").asString().matches("completed|failed"));
         JsonNode operation = rest.get(path);
-        require(operation.path("status").asText().equals("completed"), operation);
+        require(operation.path("status").asString().equals("completed"), operation);
     }
 
     /** Takes the next step towards three running nodes with the application. Throws unless that has been reached. */
@@ -129,8 +129,8 @@ final class SiteOperator {
         resumeUpdate();
         repairCluster();
         JsonNode kubernetes = rest().get("/cluster/status");
-        require(kubernetes.findValuesAsText("condition").equals(Collections.nCopies(NODES, "Ready")), kubernetes);
-        if (rest().get("/applications").findValuesAsText("health").stream().allMatch("not-installed"::equals)) {
+        require(kubernetes.findValuesAsString("condition").equals(Collections.nCopies(NODES, "Ready")), kubernetes);
+        if (rest().get("/applications").findValuesAsString("health").stream().allMatch("not-installed"::equals)) {
             await(confirm("POST", "/applications", Map.of("source", "guestbook"))
                     .path("operation"));
         }
@@ -159,8 +159,8 @@ final class SiteOperator {
     private void resumeUpdate() throws IOException {
         JsonNode rollout = rest().send("GET", "/updates/rollout", HttpRequest.BodyPublishers.noBody())
                 .body();
-        if (rollout.path("state").asText().matches("paused|stopped")) {
-            rest().post("/updates/" + rollout.path("id").asText() + "/resume", Map.of());
+        if (rollout.path("state").asString().matches("paused|stopped")) {
+            rest().post("/updates/" + rollout.path("id").asString() + "/resume", Map.of());
         }
     }
 
@@ -194,17 +194,17 @@ final class SiteOperator {
         List<String> states = cluster.path("nodes")
                 .valueStream()
                 .map(node ->
-                        node.path("name").asText() + " " + node.path("state").asText() + " "
-                                + node.path("reason").asText())
+                        node.path("name").asString() + " " + node.path("state").asString() + " "
+                                + node.path("reason").asString())
                 .toList();
-        require(cluster.path("state").asText().equals("running"), cluster.path("state") + " " + states);
+        require(cluster.path("state").asString().equals("running"), cluster.path("state") + " " + states);
         if (!missing.isEmpty()) {
             confirm("POST", "/cluster/nodes", Map.of("nodes", missing));
         }
         require(
                 cluster.path("nodes")
                                 .valueStream()
-                                .filter(node -> node.path("state").asText().equals("running"))
+                                .filter(node -> node.path("state").asString().equals("running"))
                                 .count()
                         == NODES,
                 states);
@@ -214,10 +214,10 @@ final class SiteOperator {
     private void recoverIfAsked(JsonNode cluster) throws IOException {
         List<JsonNode> members = cluster.path("nodes")
                 .valueStream()
-                .filter(node -> !node.path("state").asText().matches("waiting|joining"))
+                .filter(node -> !node.path("state").asString().matches("waiting|joining"))
                 .toList();
         boolean damaged =
-                members.stream().anyMatch(node -> node.path("reason").asText().matches(DAMAGED));
+                members.stream().anyMatch(node -> node.path("reason").asString().matches(DAMAGED));
         if (!damaged || members.size() == NODES) {
             return;
         }
@@ -229,7 +229,7 @@ final class SiteOperator {
             }
         }
         if (members.size() == 1) {
-            String backup = rest().get("/backups/etcd").at("/items/0/name").asText();
+            String backup = rest().get("/backups/etcd").at("/items/0/name").asString();
             await(restoreEtcd(backup).path("id"));
         }
     }
@@ -239,7 +239,7 @@ final class SiteOperator {
         Agent leader = leader();
         JsonNode plan =
                 accepted(leader.rest().send("POST", RECOVER + "?dryRun=true", Rest.json(Map.of("backup", backup))));
-        String phrase = plan.required("phrase").asText(); // longer if the restore interrupts an upgrade
+        String phrase = plan.required("phrase").asString(); // longer if the restore interrupts an upgrade
         JsonNode operation = confirm("POST", RECOVER, Map.of("backup", backup, "confirm", phrase));
         prefer(leader);
         return operation;

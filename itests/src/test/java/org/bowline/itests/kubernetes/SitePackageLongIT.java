@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -25,6 +24,7 @@ import org.bowline.itests.release.Rollouts;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Three linked hosts get the site module, are set up from the example site file, and receive its later versions. */
 class SitePackageLongIT extends ApplicationScenario {
@@ -64,8 +64,8 @@ class SitePackageLongIT extends ApplicationScenario {
     /** Everything that a step would change. */
     private List<String> revisions() throws IOException {
         return List.of(
-                rest().get("/applications").findValuesAsText("revision").toString(),
-                rest().get("/config").findValuesAsText("revision").toString(),
+                rest().get("/applications").findValuesAsString("revision").toString(),
+                rest().get("/config").findValuesAsString("revision").toString(),
                 rest().get("/cluster").path("cluster").path("content").toString(),
                 rest().get("/updates").path("history").toString());
     }
@@ -95,7 +95,7 @@ class SitePackageLongIT extends ApplicationScenario {
 
         site.fetchKubeconfig();
         // The older bundle has no Traefik, so HTTPS is checked after the upgrade.
-        assertThat(rest().get("/applications").findValuesAsText("name")).contains("guestbook", "logbook");
+        assertThat(rest().get("/applications").findValuesAsString("name")).contains("guestbook", "logbook");
         assertThat(site.on(edge(1), "ls " + ExampleSite.DISK)).containsPattern("-000001-[\\d-]+\\.tar\\.gz\\.age");
         guestbook("the first entry");
     }
@@ -108,14 +108,14 @@ class SitePackageLongIT extends ApplicationScenario {
         shell(0, "site:export -o " + exported);
         assertThat(Files.readString(exported)).contains("version: 2", "logbook").doesNotContain("password");
         for (JsonNode item : rest().get("/content").path("items")) {
-            if (item.path("kind").asText().equals("agent")) {
+            if (item.path("kind").asString().equals("agent")) {
                 shell(
                         0,
                         "content:get %s -o %s"
                                 .formatted(
-                                        item.path("digest").asText(),
+                                        item.path("digest").asString(),
                                         exported.resolveSibling(
-                                                item.path("name").asText())));
+                                                item.path("name").asString())));
             }
         }
         Path packed = exported.resolveSibling("exported.tar");
@@ -144,7 +144,7 @@ class SitePackageLongIT extends ApplicationScenario {
 
         assertThat(apply(0, "ferry:1", "--accept overwrite --no-wait")).contains("Started");
         assertThat(apply(REFUSED, "ferry:1", "--accept overwrite")).contains("Another site package");
-        eventually(() -> assertThat(rest().get("/site/apply").at("/last/result").asText())
+        eventually(() -> assertThat(rest().get("/site/apply").at("/last/result").asString())
                 .isEqualTo("completed"));
         assertThat(status("logbook").path("desired").asInt()).isEqualTo(3);
     }
@@ -200,7 +200,7 @@ class SitePackageLongIT extends ApplicationScenario {
 
         assertThat(lastResult()).as("%s", rest().get("/site/apply")).isEqualTo("completed");
         awaitVersion(Inputs.VERSION);
-        assertThat(rest().get("/updates").at("/wanted/bowline-applications").asText())
+        assertThat(rest().get("/updates").at("/wanted/bowline-applications").asString())
                 .isEqualTo("0.1.2");
         eventually(() -> assertThat(example.overHttps("guestbook")).contains("Thank you for visiting"));
         assertThat(guestbook("")).contains("the first entry");
@@ -209,7 +209,7 @@ class SitePackageLongIT extends ApplicationScenario {
     /** The route is missing while the module restarts. */
     private String lastResult() throws IOException {
         Rest.Response response = rest().send("GET", "/site/apply", BodyPublishers.noBody());
-        return response.body().at("/last/result").asText("running");
+        return response.body().at("/last/result").asString("running");
     }
 
     @Test

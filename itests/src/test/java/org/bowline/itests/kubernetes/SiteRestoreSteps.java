@@ -2,13 +2,13 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ExternalProgram;
+import tools.jackson.databind.JsonNode;
 
 /** Backs up a scenario's site, and replaces it with one new host. */
 record SiteRestoreSteps(ApplicationScenario test) {
@@ -36,7 +36,7 @@ record SiteRestoreSteps(ApplicationScenario test) {
         schedule();
         KubernetesScenario.eventually(() -> {
             JsonNode status = host.rest().get("/backups/status");
-            assertThat(status.path("file").asText()).as("%s", status).isNotEmpty();
+            assertThat(status.path("file").asString()).as("%s", status).isNotEmpty();
             assertThat(status.hasNonNull("verified")).isTrue();
         });
         test.site.on(host, "mv /opt/usb/* " + file("site.age"));

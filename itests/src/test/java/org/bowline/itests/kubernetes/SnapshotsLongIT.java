@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.bowline.itests.TestAgents;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Snapshots of a real database and of a hostile workload, with kills, full disks and lost hosts. */
 class SnapshotsLongIT extends ApplicationScenario {
@@ -224,9 +224,9 @@ class SnapshotsLongIT extends ApplicationScenario {
 
     private void eraseVolumes(String namespace) throws Exception {
         for (JsonNode volume : rest().get("/volumes").path("items")) {
-            String claim = volume.path("claim").asText();
+            String claim = volume.path("claim").asString();
             if (claim.startsWith(namespace + "/")) {
-                shell(0, "volume:delete " + volume.path("volume").asText() + " --confirm " + claim);
+                shell(0, "volume:delete " + volume.path("volume").asString() + " --confirm " + claim);
             }
         }
     }
@@ -300,7 +300,7 @@ class SnapshotsLongIT extends ApplicationScenario {
         snapshot("guestbook");
         guestbook("late entry");
         Agent host = site.volumeHost(CLAIM);
-        String volume = site.volume(CLAIM).path("volume").asText();
+        String volume = site.volume(CLAIM).path("volume").asString();
         site.on(host, "ip link set eth0 down");
         eventually(() -> assertThat(guestbook("")).contains("copied entry").doesNotContain("late entry"));
 
@@ -340,7 +340,7 @@ class SnapshotsLongIT extends ApplicationScenario {
         Agent second = site.startHost("new-2", "");
         site.changeAddress(second, site.lab().addressElsewhere(22));
         eventually(() -> assertThat(
-                        rest().get("/backups/status").path("destination").asText())
+                        rest().get("/backups/status").path("destination").asString())
                 .isEqualTo("new-1:/opt/usb"));
         Site.link(second.awaitReady(), Site.token(leader), Site.TIMEOUT);
         submit("POST", "/cluster/nodes", Map.of("nodes", List.of(ClusterCalls.node(leader, second, "control-plane"))));

@@ -47,7 +47,7 @@ class StolenHostLongIT extends ApplicationScenario {
     private String masterKeyOf(String snapshot, Agent holder) throws IOException {
         String assignment =
                 site.on(holder, "grep -rhF %s %s/data/snapshots/assignments".formatted(snapshot, holder.base()));
-        return Json.MAPPER.readTree(assignment).findValue("master").asText();
+        return Json.MAPPER.readTree(assignment).findValue("master").asString();
     }
 
     private String secretOf(Agent node) throws IOException {
@@ -63,7 +63,7 @@ class StolenHostLongIT extends ApplicationScenario {
                     .as("host key on %s", node.name())
                     .isFalse();
             assertThat(secretOf(node)).isNotEqualTo(clusterSecret);
-            assertThat(node.rest().get("/hosts").findValuesAsText("name")).doesNotContain(stolen.name());
+            assertThat(node.rest().get("/hosts").findValuesAsString("name")).doesNotContain(stolen.name());
         }
     }
 
@@ -72,7 +72,7 @@ class StolenHostLongIT extends ApplicationScenario {
     void theCopiedCredentialsWorkAtFirst() throws Exception {
         eventually(() -> guestbook("first entry"));
         olderSnapshot = snapshot("guestbook");
-        etcdBackup = rest().post("/backups/etcd", Map.of()).required("name").asText();
+        etcdBackup = rest().post("/backups/etcd", Map.of()).required("name").asString();
         backup.backUp();
         guestbook("second entry");
         snapshot("guestbook");
@@ -100,7 +100,7 @@ class StolenHostLongIT extends ApplicationScenario {
         site.startAgent(edge(1));
 
         eventually(
-                () -> assertThat(site.volume(CLAIM).path("hostName").asText()).isEqualTo("edge-4"));
+                () -> assertThat(site.volume(CLAIM).path("hostName").asString()).isEqualTo("edge-4"));
         site.powerOff(stolen); // it may have kept the virtual IP
         eventually(() -> assertThat(guestbook("")).contains("first entry", "second entry"));
     }
@@ -111,11 +111,11 @@ class StolenHostLongIT extends ApplicationScenario {
         Site.await(
                 "the rotation has finished",
                 ROTATION,
-                () -> ClusterCalls.current(edge(1)).path("state").asText().equals("running"));
+                () -> ClusterCalls.current(edge(1)).path("state").asString().equals("running"));
 
         assertNothingStolenIsAccepted();
         awaitHealthy(3);
-        assertThat(rest().get("/join-tokens").findValuesAsText("state")).containsExactly("revoked");
+        assertThat(rest().get("/join-tokens").findValuesAsString("state")).containsExactly("revoked");
         assertThat(ClusterCalls.leaders(edge(1))).hasSize(3).contains("edge-4");
         Path stolenKeys = stolen.base().resolve("data/snapshot-keys");
         String newer = snapshot("guestbook");

@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import org.bowline.itests.Rest;
 import org.bowline.itests.browser.VolumesTour;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Combinations of operations that could lose data. Each test can run alone; those that shrink the site come last. */
 class VolumeCasesLongIT extends VolumeCasesScenario {
@@ -36,7 +36,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
                 .isEqualTo("one\n");
         shell(0, "volume:restore beside/data -y --as copy --to-host edge-2 --snapshot " + name);
 
-        assertThat(get("pvc copy -n beside").at("/status/phase").asText()).isEqualTo("Bound");
+        assertThat(get("pvc copy -n beside").at("/status/phase").asString()).isEqualTo("Bound");
         assertThat(site.on(edge(2), "cat " + site.volumePath("beside/copy") + "/rows")
                         .lines())
                 .containsExactly("one");
@@ -45,8 +45,8 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         awaitAudit("volume.files", "/ from the snapshot " + name);
         awaitAudit("volume.extract", "rows from the snapshot " + name);
         JsonNode newest = site.volume(claim()).required("newest");
-        Instant taken = Instant.parse(newest.required("time").asText());
-        assertThat(Optional.ofNullable(newest.path("verified").textValue())
+        Instant taken = Instant.parse(newest.required("time").asString());
+        assertThat(Optional.ofNullable(newest.path("verified").stringValue())
                         .map(Instant::parse)
                         .orElse(taken))
                 .isAfterOrEqualTo(taken);
@@ -261,7 +261,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         begin("moved", edge(1));
         begin("restored", edge(2));
         startScratchPod();
-        String etcd = rest().post("/backups/etcd", Map.of()).path("name").asText();
+        String etcd = rest().post("/backups/etcd", Map.of()).path("name").asString();
         shell(0, "volume:restore restored -y --snapshot " + snapshot(namespace));
         write("two");
         namespace = "moved";
@@ -271,12 +271,12 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
         runScratchJob();
 
         Map<String, String> request = Map.of("backup", etcd, "confirm", "edge");
-        awaitOperation(rest().post("/cluster/recover", request).required("id").asText(), "completed");
+        awaitOperation(rest().post("/cluster/recover", request).required("id").asString(), "completed");
 
         for (String name : List.of("moved", "restored")) {
             namespace = name;
             awaitRows("one", "two");
-            assertThat(get("pvc data -n " + name).at("/spec/volumeName").asText())
+            assertThat(get("pvc data -n " + name).at("/spec/volumeName").asString())
                     .isEqualTo(volume());
         }
         // The restore has brought the deleted pod back, and has dropped the Job.
@@ -300,7 +300,7 @@ class VolumeCasesLongIT extends VolumeCasesScenario {
             String path = "/volumes/lost/restore";
             String shown = rest().post(path + "?dryRun=true", request)
                     .required("fingerprint")
-                    .asText();
+                    .asString();
             shell(0, "volume:restore lost --to-host edge-2 -y");
             replaced = Instant.now();
             write("two");

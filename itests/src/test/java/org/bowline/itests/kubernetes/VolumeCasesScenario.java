@@ -2,7 +2,6 @@ package org.bowline.itests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
+import tools.jackson.databind.JsonNode;
 
 /** The steps of {@link VolumeCasesLongIT}. */
 abstract class VolumeCasesScenario extends RowsScenario {
@@ -29,10 +29,10 @@ abstract class VolumeCasesScenario extends RowsScenario {
         List<String> names = new ArrayList<>();
         eventually(() -> {
             for (JsonNode row : rest().get("/volumes/snapshots").path("items")) {
-                if (row.path("volume").asText().equals(volume)
-                        && row.path("trigger").asText().equals("released")
+                if (row.path("volume").asString().equals(volume)
+                        && row.path("trigger").asString().equals("released")
                         && !row.path("copies").isEmpty()) {
-                    names.add(row.path("name").asText());
+                    names.add(row.path("name").asString());
                 }
             }
             assertThat(names).as("the last snapshot of %s", volume).isNotEmpty();
@@ -59,7 +59,7 @@ abstract class VolumeCasesScenario extends RowsScenario {
 
     /** @param blocker the title of a stuck operation on the node's volumes, which keeps any move from starting */
     void cancelRemovalWithoutVolumesModule(Agent node, String blocker) throws Exception {
-        String removal = rest().get("/cluster").requiredAt("/cluster/id").asText();
+        String removal = rest().get("/cluster").requiredAt("/cluster/id").asString();
         submit("DELETE", "/cluster/nodes/" + id(node), Map.of());
         try {
             awaitReason(removal, blocker);
@@ -100,7 +100,7 @@ abstract class VolumeCasesScenario extends RowsScenario {
     void awaitVault(String health) {
         eventually(() -> {
             JsonNode status = status("vault");
-            assertThat(status.path("health").asText()).as("%s", status).isEqualTo(health);
+            assertThat(status.path("health").asString()).as("%s", status).isEqualTo(health);
         });
     }
 
@@ -110,7 +110,7 @@ abstract class VolumeCasesScenario extends RowsScenario {
     }
 
     List<String> siteProblems() throws IOException {
-        return rest().get("/site-problems").findValuesAsText("subject");
+        return rest().get("/site-problems").findValuesAsString("subject");
     }
 
     /** Runs two pods, each of which leaves a file in its ephemeral volume. */

@@ -3,7 +3,6 @@ package org.bowline.itests.netns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.itests.netns.VirtualNetwork.address;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests three control-plane nodes through a network partition, the loss of two nodes and a change of all addresses. The
@@ -74,7 +74,7 @@ class ClusterNetnsIT {
                 () -> upload(c, "perhaps.txt").refusal().equals("majority-lost"));
         Rest.Response never = upload(c, "never.txt");
         assertThat(never.refusal()).isEqualTo("majority-lost");
-        assertThat(never.body().path("detail").asText()).contains("alpha and beta have been unreachable since ");
+        assertThat(never.body().path("detail").asString()).contains("alpha and beta have been unreachable since ");
         Site.await(
                 "the majority side accepts changes",
                 Site.TIMEOUT,
@@ -126,7 +126,7 @@ class ClusterNetnsIT {
         String url = "https://" + VIRTUAL_IP + ":5080";
 
         JsonNode token = new Rest(url, a.token()).get("/leader/token");
-        assertThat(token.path("addresses")).map(JsonNode::asText).containsExactly(address(31));
+        assertThat(token.path("addresses")).map(JsonNode::asString).containsExactly(address(31));
         Laptop laptop = new Laptop(directory);
         laptop.run(0, a.token(), "login", "site", url);
         String password = AgentFiles.secret();
@@ -209,7 +209,7 @@ class ClusterNetnsIT {
         request.uri(URI.create(url + "/api/v1/hosts/" + ClusterCalls.id(a, b) + "/check"))
                 .header(
                         "X-Bowline-Csrf",
-                        Json.MAPPER.readTree(session.body()).path("csrf").asText())
+                        Json.MAPPER.readTree(session.body()).path("csrf").asString())
                 .POST(BodyPublishers.noBody());
         HttpResponse<String> check = browser.send(request.build(), BodyHandlers.ofString());
         assertThat(check.statusCode()).as(check.body()).isEqualTo(200);
@@ -239,12 +239,12 @@ class ClusterNetnsIT {
             Site.await(agent.name() + " lists healthy hosts at " + expected, Site.TIMEOUT, () -> {
                 Map<String, List<String>> listed = new HashMap<>();
                 for (JsonNode row : agent.rest().get("/hosts").path("items")) {
-                    if (row.at("/health/state").asText().equals("healthy")) {
+                    if (row.at("/health/state").asString().equals("healthy")) {
                         listed.put(
-                                row.path("name").asText(),
+                                row.path("name").asString(),
                                 row.path("addresses")
                                         .valueStream()
-                                        .map(JsonNode::asText)
+                                        .map(JsonNode::asString)
                                         .toList());
                     }
                 }
@@ -268,7 +268,7 @@ class ClusterNetnsIT {
             Site.awaitHosts(
                     agent,
                     lan.agents().size(),
-                    row -> row.path("health").path("state").asText().equals("healthy") && Site.synced(row),
+                    row -> row.path("health").path("state").asString().equals("healthy") && Site.synced(row),
                     "all hosts are green",
                     Site.TIMEOUT.plusSeconds(60));
         }
@@ -280,6 +280,6 @@ class ClusterNetnsIT {
 
     private static List<String> names(Agent agent) throws IOException {
         JsonNode content = agent.rest().get("/content").path("items");
-        return content.findValuesAsText("name");
+        return content.findValuesAsString("name");
     }
 }

@@ -3,7 +3,6 @@ package org.bowline.itests.netns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests image pulls with real podman, skopeo and containerd, from a follower that has no other network access. */
 class EnginesNetnsIT {
@@ -56,7 +56,7 @@ class EnginesNetnsIT {
         Site.link(follower, Site.token(leader), Site.TIMEOUT);
         for (String name : List.of("saved.tar.gz", "kept.tar")) {
             JsonNode image = leader.rest().upload(files.resolve(name), name).at("/images/0");
-            DIGESTS.put(image.at("/names/0").asText(), image.path("digest").asText());
+            DIGESTS.put(image.at("/names/0").asString(), image.path("digest").asString());
         }
         Site.await(
                 "both images are in the catalog",
@@ -150,7 +150,7 @@ class EnginesNetnsIT {
         return follower.rest()
                 .post("/tokens", Map.of("name", role, "role", role))
                 .path("token")
-                .asText();
+                .asString();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.bowline.itests.netns;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.bowline.itests.Agent;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Polls every host's group and generation twice a second. The recorded history shows whether a host ever returned to an
@@ -33,7 +33,7 @@ final class GenerationWatch implements AutoCloseable {
                 step(
                         agent.name(),
                         group.path("generation").asLong() + " "
-                                + group.path("id").asText());
+                                + group.path("id").asString());
             } catch (IOException e) {
                 step(agent.name(), ""); // the host changed its address or is not ready yet
             }

@@ -2,7 +2,6 @@ package org.bowline.itests.netns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.bowline.testkit.SharedRegister;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that accepted changes are linearizable. Operators on three control-plane nodes concurrently change one
@@ -238,7 +238,7 @@ class LinearizabilityNetnsIT {
     }
 
     private static String text(JsonNode setting) {
-        return setting.at("/values/text/0").asText();
+        return setting.at("/values/text/0").asString();
     }
 
     /** A host that commits a change has seen all earlier changes. */

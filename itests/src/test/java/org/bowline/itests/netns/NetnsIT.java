@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.itests.netns.VirtualNetwork.address;
 import static org.bowline.itests.netns.VirtualNetwork.addressElsewhere;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /** Tests four packaged agents on a LAN with packet loss, partitions and address changes. The tests run in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -61,8 +61,8 @@ class NetnsIT {
         for (Agent agent : List.of(a, b, c)) {
             awaitRow(agent, "delta", row -> isAt(row, address(24)), HEALED);
             JsonNode moved = row(agent, "delta").path("moved");
-            assertThat(moved.path("from").path(0).asText()).isEqualTo(address(14));
-            assertThat(moved.path("to").path(0).asText()).isEqualTo(address(24));
+            assertThat(moved.path("from").path(0).asString()).isEqualTo(address(14));
+            assertThat(moved.path("to").path(0).asString()).isEqualTo(address(24));
         }
         assertUploadReaches("after-move.bin", List.of(a, b, c, d));
     }
@@ -115,13 +115,13 @@ class NetnsIT {
         if (token.path("leftSeconds").asDouble() < 40) {
             return false; // the leader generates a new token automatically
         }
-        Map<String, String> pasted = Map.of("token", token.path("text").asText());
+        Map<String, String> pasted = Map.of("token", token.path("text").asString());
         rest(c).post("/link", pasted);
         Site.await("the link attempt finishes", HEALED, () -> ENDED.contains(status(rest(c).get("/link"))));
         JsonNode link = rest(c).get("/link");
         boolean linked = status(link).equals("completed");
         if (!linked) {
-            assertThat(link.at("/last/reason/code").asText())
+            assertThat(link.at("/last/reason/code").asString())
                     .as("%s", link)
                     .matches(".*-unreachable|pairing-interrupted");
         }
@@ -129,7 +129,7 @@ class NetnsIT {
     }
 
     private static String status(JsonNode link) {
-        return link.at("/last/status").asText();
+        return link.at("/last/status").asString();
     }
 
     @Test
@@ -205,7 +205,7 @@ class NetnsIT {
                 TIMEOUT,
                 () -> rest(d).get("/link").path("leaderLostSeconds").isNumber());
 
-        String token = rest(leader).get("/leader/token").path("text").asText();
+        String token = rest(leader).get("/leader/token").path("text").asString();
         rest(d).post("/link", Map.of("token", token));
         awaitRow(leader, "delta", row -> isAt(row, addressElsewhere(14)), TIMEOUT);
 
@@ -240,7 +240,7 @@ class NetnsIT {
         try {
             Site.await(name + " has the expected state on " + reader.name(), limit, () -> {
                 for (JsonNode row : rest(reader).get("/hosts").path("items")) {
-                    if (row.path("name").asText().equals(name)) {
+                    if (row.path("name").asString().equals(name)) {
                         last[0] = row;
                         return wanted.is(row);
                     }
@@ -254,7 +254,7 @@ class NetnsIT {
 
     private static JsonNode row(Agent reader, String name) throws IOException {
         for (JsonNode row : rest(reader).get("/hosts").path("items")) {
-            if (row.path("name").asText().equals(name)) {
+            if (row.path("name").asString().equals(name)) {
                 return row;
             }
         }
@@ -262,7 +262,7 @@ class NetnsIT {
     }
 
     private static boolean isAt(JsonNode row, String ip) {
-        return isHealthy(row) && row.path("addresses").path(0).asText().equals(ip);
+        return isHealthy(row) && row.path("addresses").path(0).asString().equals(ip);
     }
 
     private static boolean isHealthy(JsonNode row) {
@@ -270,7 +270,7 @@ class NetnsIT {
     }
 
     private static String health(JsonNode row) {
-        return row.path("health").path("state").asText();
+        return row.path("health").path("state").asString();
     }
 
     private static void upload(Agent leader, String name) throws IOException {
@@ -297,7 +297,7 @@ class NetnsIT {
     }
 
     private static List<String> names(Agent agent) throws IOException {
-        return rest(agent).get("/content").path("items").findValuesAsText("name");
+        return rest(agent).get("/content").path("items").findValuesAsString("name");
     }
 
     private static long generation(Agent agent) throws IOException {

@@ -95,11 +95,11 @@ class StorePowerCutNetnsIT {
         restart();
         restartAfter(cutAt(1 + random.nextInt(SIZE / 2)), this::upload);
         assertIntact(kept);
-        for (String digest : agent.rest().get("/content").findValuesAsText("digest")) {
+        for (String digest : agent.rest().get("/content").findValuesAsString("digest")) {
             assertIntact(digest);
             agent.rest().delete("/content/" + digest);
         }
-        for (String upload : agent.rest().get("/uploads").findValuesAsText("id")) {
+        for (String upload : agent.rest().get("/uploads").findValuesAsString("id")) {
             agent.rest().delete("/uploads/" + upload);
         }
         Site.await("the store is empty", Site.TIMEOUT, () -> stored() == 0);
@@ -109,7 +109,7 @@ class StorePowerCutNetnsIT {
         return agent.rest()
                 .upload(RandomFile.write(files.resolve("file"), SIZE, random), "file")
                 .required("digest")
-                .asText();
+                .asString();
     }
 
     private void assertIntact(String digest) throws IOException {

@@ -68,10 +68,10 @@ class SystemNetnsIT {
     private static void awaitApplied(Agent agent, String pid) throws IOException {
         Site.await(pid + " is applied", Site.TIMEOUT, () -> {
             var host = agent.rest().get("/config/" + pid).at("/hosts/0");
-            if (host.path("state").asText().equals("failed")) {
+            if (host.path("state").asString().equals("failed")) {
                 throw new IOException(host.toString());
             }
-            return host.path("state").asText().equals("applied");
+            return host.path("state").asString().equals("applied");
         });
     }
 

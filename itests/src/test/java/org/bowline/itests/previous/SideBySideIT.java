@@ -2,7 +2,6 @@ package org.bowline.itests.previous;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs two agents from the previous release alongside one from the current release, with each version in every role.
@@ -103,7 +103,7 @@ class SideBySideIT {
                 TIMEOUT,
                 () -> frozen(beta).isEmpty());
 
-        gamma.rest().delete("/hosts/" + Site.row(gamma, "beta").path("id").asText());
+        gamma.rest().delete("/hosts/" + Site.row(gamma, "beta").path("id").asString());
 
         for (Agent agent : List.of(beta, gamma)) {
             Site.awaitHosts(agent, 1, row -> row.path("self").asBoolean(), "alone", TIMEOUT);
@@ -137,11 +137,11 @@ class SideBySideIT {
         Site.await(
                 "the canary is done",
                 TIMEOUT,
-                () -> lane(0).path("state").asText().equals("done"));
+                () -> lane(0).path("state").asString().equals("done"));
 
         rollouts.pause(id);
 
-        String canary = lane(0).path("name").asText();
+        String canary = lane(0).path("name").asString();
         assertThat(canary).isEqualTo("beta");
         assertThat(Rollouts.versions(beta, BUNDLE)).containsExactly(NEXT);
         assertThat(Rollouts.versions(alpha, BUNDLE)).doesNotContain(NEXT).hasSize(1);
@@ -241,7 +241,7 @@ class SideBySideIT {
     }
 
     private static String frozen(Agent agent) throws IOException {
-        return agent.rest().get("/updates").path("frozen").path("reason").asText();
+        return agent.rest().get("/updates").path("frozen").path("reason").asString();
     }
 
     /** The host's copy of the update module's replicated state. */
@@ -250,12 +250,12 @@ class SideBySideIT {
     }
 
     private static List<String> names(Agent agent) throws IOException {
-        return agent.rest().get("/content").path("items").findValuesAsText("name");
+        return agent.rest().get("/content").path("items").findValuesAsString("name");
     }
 
     private static String upload(Agent agent, String name, int size) throws IOException {
         Path file = RandomFile.write(files.resolve(name), size, new Random(name.hashCode()));
-        String digest = agent.rest().upload(file, name).path("digest").asText();
+        String digest = agent.rest().upload(file, name).path("digest").asString();
         assertThat(digest).isEqualTo(Site.sha256(Files.newInputStream(file)));
         return digest;
     }
@@ -272,7 +272,7 @@ class SideBySideIT {
                         TIMEOUT,
                         () -> agent.rest()
                                 .get("/content")
-                                .findValuesAsText("digest")
+                                .findValuesAsString("digest")
                                 .contains(digest));
             }
             Site.awaitHosts(agent, agents.size(), Site::synced, "Synced hosts", TIMEOUT);

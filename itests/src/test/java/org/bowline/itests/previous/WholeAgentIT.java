@@ -91,6 +91,6 @@ class WholeAgentIT {
     }
 
     private static List<String> names(Agent agent) throws IOException {
-        return agent.rest().get("/content").path("items").findValuesAsText("name");
+        return agent.rest().get("/content").path("items").findValuesAsString("name");
     }
 }

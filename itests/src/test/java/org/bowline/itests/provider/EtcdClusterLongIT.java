@@ -58,7 +58,7 @@ class EtcdClusterLongIT {
         workers = all.subList(3, 5);
         free = all.subList(5, 7);
         Path provider = ProviderFile.write(files.resolve("etcd"), Path.of("../examples/providers/etcd"));
-        String digest = first.rest().upload(provider, "etcd").path("digest").asText();
+        String digest = first.rest().upload(provider, "etcd").path("digest").asString();
         Site.awaitHosts(first, all.size(), Site::synced, "Synced hosts", Site.TIMEOUT);
 
         ClusterCalls.create(first, digest, control, workers);
@@ -128,7 +128,10 @@ class EtcdClusterLongIT {
         Site.await(
                 lost.name() + " is unreachable",
                 Site.TIMEOUT,
-                () -> Site.row(leader, lost.name()).at("/health/state").asText().equals("unreachable"));
+                () -> Site.row(leader, lost.name())
+                        .at("/health/state")
+                        .asString()
+                        .equals("unreachable"));
         etcd(workers.get(1)).write("colour", "green");
 
         leader.rest()
@@ -138,7 +141,7 @@ class EtcdClusterLongIT {
 
         control.add(free.get(0));
         Site.await(free.get(0).name() + " has replaced the lost member", Site.TIMEOUT, () -> {
-            List<String> names = ClusterCalls.current(leader).findValuesAsText("name");
+            List<String> names = ClusterCalls.current(leader).findValuesAsString("name");
             return names.contains(free.get(0).name()) && !names.contains(lost.name());
         });
         ClusterCalls.awaitRunning(leader, 5);

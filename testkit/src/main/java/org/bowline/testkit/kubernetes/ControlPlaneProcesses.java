@@ -1,6 +1,5 @@
 package org.bowline.testkit.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.base.json.Json;
 import org.bowline.base.process.FileTree;
+import tools.jackson.databind.JsonNode;
 
 /** The processes and files of a {@link TestApiServer}. The processes exit with this JVM, even if it is killed. */
 final class ControlPlaneProcesses implements Closeable {
@@ -182,7 +182,7 @@ final class ControlPlaneProcesses implements Closeable {
         for (JsonNode entry : Json.MAPPER.readTree(json).path("kvs")) {
             values.put(
                     new String(entry.path("key").binaryValue(), StandardCharsets.UTF_8),
-                    entry.path("value").asText());
+                    entry.path("value").asString());
         }
         values.keySet().removeIf(selected.negate());
         return values;

@@ -1,7 +1,5 @@
 package org.bowline.applications.chart;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -30,6 +28,7 @@ import org.bowline.applications.model.PackageRow;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.base.release.Envelope;
 import org.bowline.base.release.ReleaseFormatException;
 import org.bowline.base.trust.CodeKind;
@@ -39,6 +38,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** The charts in the content on this host. Thread-safe. Calls block on disk I/O. */
 @Component(service = Packages.class)
@@ -219,12 +219,12 @@ public final class Packages {
                     continue;
                 }
                 JsonNode manifest = json(archive, artifact.digest().value(), budget);
-                if (manifest.at("/config/mediaType").asText().equals(HELM_CONFIG)) {
+                if (manifest.at("/config/mediaType").asString("").equals(HELM_CONFIG)) {
                     charts.put(artifact.digest(), manifest);
-                } else if (manifest.path("artifactType").asText().equals(ApplicationManifest.TYPE)) {
+                } else if (manifest.path("artifactType").asString("").equals(ApplicationManifest.TYPE)) {
                     application = Optional.of(artifact.digest());
                     envelope = Optional.of(Envelope.parse(
-                            read(archive, manifest.at("/layers/0/digest").asText(), MAX_JSON, budget)));
+                            read(archive, manifest.at("/layers/0/digest").asString(""), MAX_JSON, budget)));
                 }
             }
             for (Map.Entry<Digest, JsonNode> chart : charts.entrySet()) {
@@ -233,7 +233,7 @@ public final class Packages {
                 found.add(chart(
                         described ? application.orElseThrow() : chart.getKey(), archive, chart, envelope, budget));
             }
-        } catch (JsonProcessingException | ReleaseFormatException | IllegalArgumentException e) {
+        } catch (MalformedJsonException | ReleaseFormatException | IllegalArgumentException e) {
             LOG.warn("Ignoring the malformed charts in {}: {}", archive.name(), e.toString());
         } catch (RefusedException e) {
             if (!e.refusal().equals(MemoryBudget.TOO_LARGE)) {
@@ -256,15 +256,15 @@ public final class Packages {
             Optional<Envelope> envelope,
             MemoryBudget budget)
             throws IOException {
-        JsonNode config = json(archive, chart.getValue().at("/config/digest").asText(), budget);
-        UnaryOperator<String> field = name -> config.path(name).asText("").isBlank()
+        JsonNode config = json(archive, chart.getValue().at("/config/digest").asString(""), budget);
+        UnaryOperator<String> field = name -> config.path(name).asString("").isBlank()
                 ? ""
-                : DisplayName.sanitise(config.path(name).asText().strip().replace('\n', ' '), MAX_TEXT);
+                : DisplayName.sanitise(config.path(name).asString("").strip().replace('\n', ' '), MAX_TEXT);
         Digest layer = chart.getValue()
                 .path("layers")
                 .valueStream()
-                .filter(one -> one.path("mediaType").asText().equals(HELM_LAYER))
-                .map(one -> new Digest(one.path("digest").asText()))
+                .filter(one -> one.path("mediaType").asString("").equals(HELM_LAYER))
+                .map(one -> new Digest(one.path("digest").asString("")))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("a chart has no content layer"));
         return new ChartPackage(

@@ -1,6 +1,5 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -15,6 +14,7 @@ import java.util.Set;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.kubernetes.client.api.ApiCalls;
 import org.bowline.kubernetes.client.api.HelmAnnotations;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A Secret with passwords in a release's namespace. A chart that generates passwords usually keeps them with a
@@ -26,12 +26,13 @@ import org.bowline.kubernetes.client.api.HelmAnnotations;
 public record ChartSecret(String name, String type, Map<String, String> data, Set<String> passwords) {
     static ChartSecret of(JsonNode object, Set<String> passwords) {
         Map<String, String> data = new HashMap<>();
-        object.path("data").forEachEntry((key, value) -> data.put(key, value.asText("")));
+        object.path("data").forEachEntry((key, value) -> data.put(key, value.asString("")));
         object.path("stringData")
                 .forEachEntry((key, value) -> data.put(
-                        key, Base64.getEncoder().encodeToString(value.asText("").getBytes(StandardCharsets.UTF_8))));
+                        key,
+                        Base64.getEncoder().encodeToString(value.asString("").getBytes(StandardCharsets.UTF_8))));
         return new ChartSecret(
-                object.at("/metadata/name").asText(), object.path("type").asText("Opaque"), data, passwords);
+                object.at("/metadata/name").asString(""), object.path("type").asString("Opaque"), data, passwords);
     }
 
     /** Returns the number of characters in the keys and the encoded data. */

@@ -1,8 +1,8 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.bowline.applications.model.ReleaseName;
 import org.bowline.kubernetes.client.api.HelmAnnotations;
+import tools.jackson.databind.JsonNode;
 
 /** The label and the annotations by which Helm recognises an object of a release. A missing one is empty. */
 public record Ownership(String manager, String release, String namespace) {
@@ -16,9 +16,9 @@ public record Ownership(String manager, String release, String namespace) {
     public static Ownership read(JsonNode object) {
         JsonNode annotations = object.at("/metadata/annotations");
         return new Ownership(
-                object.at("/metadata/labels").path(MANAGER).asText(),
-                annotations.path(HelmAnnotations.RELEASE_NAME).asText(),
-                annotations.path(HelmAnnotations.RELEASE_NAMESPACE).asText());
+                object.at("/metadata/labels").path(MANAGER).asString(""),
+                annotations.path(HelmAnnotations.RELEASE_NAME).asString(""),
+                annotations.path(HelmAnnotations.RELEASE_NAMESPACE).asString(""));
     }
 
     /** Returns whether the object belongs to another release than the given one. */

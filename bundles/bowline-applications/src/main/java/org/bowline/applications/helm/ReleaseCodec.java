@@ -1,7 +1,5 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +18,8 @@ import org.bowline.applications.values.Values;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.json.Json;
 import org.bowline.base.yaml.YamlException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The data of Helm's release Secrets: gzip-compressed JSON in base64, which Kubernetes encodes in base64 again. The
@@ -58,10 +58,10 @@ final class ReleaseCodec {
         try {
             return new Revision(
                     stored.number(),
-                    chart.path("name").asText(),
-                    chart.path("version").asText(),
-                    chart.path("appVersion").asText(),
-                    release.at("/info/description").asText(),
+                    chart.path("name").asString(""),
+                    chart.path("version").asString(""),
+                    chart.path("appVersion").asString(""),
+                    release.at("/info/description").asString(""),
                     values(release, budget),
                     Rendered.parse(
                             new StringReader(manifests(release)),
@@ -77,19 +77,19 @@ final class ReleaseCodec {
             return Values.NONE;
         }
         JsonNode encoded = release.at("/chart/schema");
-        String schema = encoded.isTextual() ? new String(encoded.binaryValue(), StandardCharsets.UTF_8) : "";
+        String schema = encoded.isString() ? new String(encoded.binaryValue(), StandardCharsets.UTF_8) : "";
         return new Values(config, SchemaSecrets.of(schema, budget).all());
     }
 
     /** Returns the objects and the hooks, except for those that only {@code helm test} runs. */
     static String manifests(ObjectNode release) {
         StringJoiner documents =
-                new StringJoiner("\n---\n").add(release.path("manifest").asText());
+                new StringJoiner("\n---\n").add(release.path("manifest").asString(""));
         for (JsonNode hook : release.path("hooks")) {
             if (hook.path("events")
                     .valueStream()
-                    .anyMatch(event -> !event.asText().equals("test"))) {
-                documents.add(hook.path("manifest").asText());
+                    .anyMatch(event -> !event.asString("").equals("test"))) {
+                documents.add(hook.path("manifest").asString(""));
             }
         }
         return documents.toString();

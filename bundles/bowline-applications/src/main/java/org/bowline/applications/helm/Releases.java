@@ -1,6 +1,5 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -30,6 +29,7 @@ import org.bowline.kubernetes.client.api.ApiCalls;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads Helm's release storage: one Secret for each revision, whose labels give the name, number and status.
@@ -159,7 +159,7 @@ public final class Releases {
     public String notes(Stored stored) throws IOException {
         synchronized (decoding) {
             try (MemoryBudget budget = MemoryBudget.open("The Helm release")) {
-                return decode(fetch(stored), budget).at("/info/notes").asText();
+                return decode(fetch(stored), budget).at("/info/notes").asString("");
             }
         }
     }

@@ -1,6 +1,5 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +25,7 @@ import org.bowline.base.application.ObjectKey;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.application.Requirements;
 import org.bowline.base.yaml.YamlException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A summary of the objects in a rendered chart. They are read as trees, because they are untrusted, not validated yet,
@@ -159,7 +159,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
         }
         for (JsonNode template : object.at("/spec/volumeClaimTemplates")) {
             String pattern = "%s/%s-%s-#"
-                    .formatted(namespace, template.at("/metadata/name").asText(), name);
+                    .formatted(namespace, template.at("/metadata/name").asString(""), name);
             addClaim(pattern, template, claims, budget);
         }
         return new Resource(
@@ -171,7 +171,8 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
                         .path("containers")
                         .valueStream()
                         .anyMatch(container -> !container.hasNonNull("readinessProbe")),
-                object.at("/spec/paused").asBoolean() || object.at(PARTITION).asInt() > 0,
+                object.at("/spec/paused").asBoolean(false)
+                        || object.at(PARTITION).asInt(0) > 0,
                 object.at("/spec/template").hashCode(),
                 images,
                 claims,
@@ -180,7 +181,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
 
     /** Appends the API group to a custom kind that has the name of a built-in one, which it must not be taken for. */
     private static String distinctKind(JsonNode object) {
-        String kind = object.path("kind").asText();
+        String kind = object.path("kind").asString("");
         String group = Manifests.apiGroup(object);
         boolean ambiguous = WORKLOADS.contains(kind) || kind.equals("Job") || kind.equals("Service");
         return ambiguous && group.contains(".") ? kind + "." + group : kind;
@@ -188,7 +189,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
 
     private static void addClaim(String name, JsonNode claim, Map<String, String> claims, MemoryBudget budget)
             throws IOException {
-        String size = claim.at(SIZE).asText();
+        String size = claim.at(SIZE).asString("");
         charge(budget, List.of(name, size));
         claims.put(name, size);
     }
@@ -197,7 +198,7 @@ public record Rendered(List<Resource> resources, Set<String> secrets, List<Chart
             JsonNode data, UnaryOperator<String> decode, Set<String> secrets, MemoryBudget budget) throws IOException {
         for (Map.Entry<String, JsonNode> entry : data.properties()) {
             if (Values.isSecretName(entry.getKey())) {
-                String secret = decode.apply(entry.getValue().asText());
+                String secret = decode.apply(entry.getValue().asString(""));
                 charge(budget, List.of(secret));
                 secrets.add(secret);
             }

@@ -1,7 +1,5 @@
 package org.bowline.applications.helm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -21,6 +19,8 @@ import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.ObjectKey;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ApiCalls;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads and applies objects of any kind. fabric8's generic client would parse their YAML itself, and not like Helm.
@@ -55,7 +55,7 @@ public final class ServerObjects {
 
         /** Returns why the request failed. The text may quote secret values. */
         public String message() {
-            return body.path("message").asText("status " + status);
+            return body.path("message").asString("status " + status);
         }
     }
 
@@ -113,7 +113,7 @@ public final class ServerObjects {
                         || !reply.body().path("items").valueStream().allMatch(test)) {
                     return false;
                 }
-                cursor = reply.body().at("/metadata/continue").asText();
+                cursor = reply.body().at("/metadata/continue").asString("");
             }
             if (cursor.isEmpty()) {
                 return true;
@@ -135,8 +135,8 @@ public final class ServerObjects {
     /** Like {@link #dryRun}, but for a new object, whose unknown fields are ignored. */
     public Reply dryRunCreation(JsonNode object, String namespace, MemoryBudget budget) throws IOException {
         Optional<String> path = path(
-                object.path("apiVersion").asText(),
-                new ObjectKey(object.path("kind").asText(), namespace, ""));
+                object.path("apiVersion").asString(""),
+                new ObjectKey(object.path("kind").asString(""), namespace, ""));
         if (path.isEmpty()) {
             return Reply.NOT_FOUND;
         }
@@ -200,11 +200,11 @@ public final class ServerObjects {
                 throw new IOException("Cannot list the kinds of " + apiVersion + ": " + reply.message());
             }
             for (JsonNode resource : reply.body().path("resources")) {
-                String name = resource.path("name").asText();
+                String name = resource.path("name").asString("");
                 if (!name.contains("/")) { // not a subresource
                     kinds.put(
-                            resource.path("kind").asText(),
-                            new Kind(name, resource.path("namespaced").asBoolean()));
+                            resource.path("kind").asString(""),
+                            new Kind(name, resource.path("namespaced").asBoolean(false)));
                 }
             }
         }

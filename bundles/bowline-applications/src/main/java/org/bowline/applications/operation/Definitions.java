@@ -1,6 +1,5 @@
 package org.bowline.applications.operation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.ObjectKey;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.base.yaml.YamlDocuments;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Manages a chart's CustomResourceDefinitions. Helm never upgrades those in {@code crds}, and deletes those among the
@@ -82,14 +82,14 @@ record Definitions(KubernetesClient api, StepAttempt attempt) {
     }
 
     private static List<ServedKind> servedKinds(JsonNode definition) {
-        String group = definition.at("/spec/group").asText();
-        String kind = definition.at("/spec/names/kind").asText();
+        String group = definition.at("/spec/group").asString("");
+        String kind = definition.at("/spec/names/kind").asString("");
         return definition
                 .at("/spec/versions")
                 .valueStream()
-                .filter(version -> version.path("served").asBoolean())
+                .filter(version -> version.path("served").asBoolean(false))
                 .map(version ->
-                        new ServedKind(group + "/" + version.path("name").asText(), kind))
+                        new ServedKind(group + "/" + version.path("name").asString(""), kind))
                 .toList();
     }
 }

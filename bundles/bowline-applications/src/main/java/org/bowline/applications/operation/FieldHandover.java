@@ -1,13 +1,13 @@
 package org.bowline.applications.operation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.applications.helm.Helm;
 import org.bowline.applications.status.PodRollout;
 import org.bowline.base.json.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes Helm the owner of the fields that stopping or starting has changed, by editing an object's
@@ -32,7 +32,7 @@ final class FieldHandover {
         ObjectNode own = null;
         ObjectNode helm = null;
         for (JsonNode original : object.at("/metadata/managedFields")) {
-            ObjectNode entry = original.deepCopy();
+            ObjectNode entry = original.deepCopy().asObject();
             if (isOf(entry, MANAGER, "Update")) {
                 own = entry;
             } else if (isOf(entry, Helm.FIELD_MANAGER, "Apply")) {
@@ -59,8 +59,8 @@ final class FieldHandover {
     }
 
     private static boolean isOf(JsonNode entry, String manager, String operation) {
-        return entry.path("manager").asText().equals(manager)
-                && entry.path("operation").asText().equals(operation);
+        return entry.path("manager").asString("").equals(manager)
+                && entry.path("operation").asString("").equals(operation);
     }
 
     private static void addAll(ObjectNode target, JsonNode fields) {

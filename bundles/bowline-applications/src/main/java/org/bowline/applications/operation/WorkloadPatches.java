@@ -1,11 +1,11 @@
 package org.bowline.applications.operation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import org.bowline.applications.status.PodRollout;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.BowlineLabels;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The JSON merge patches that stop, start and restart a Deployment, StatefulSet, DaemonSet or CronJob. Pure functions.
@@ -31,7 +31,7 @@ final class WorkloadPatches {
         }
         ObjectNode patch = Json.MAPPER.createObjectNode();
         ObjectNode annotations = patch.withObject(ANNOTATIONS);
-        switch (object.path("kind").asText()) {
+        switch (object.path("kind").asString("")) {
             case "CronJob" -> {
                 annotations.put(STOPPED, isIdle(object) ? "0" : "1");
                 patch.withObject("/spec").put("suspend", true);
@@ -41,11 +41,11 @@ final class WorkloadPatches {
                 patch.withObject(NODE_SELECTOR).put(BowlineLabels.STOPPED, "true");
             }
             default -> {
-                annotations.put(STOPPED, object.at("/spec/replicas").asText());
+                annotations.put(STOPPED, object.at("/spec/replicas").asString(""));
                 patch.withObject("/spec").put("replicas", 0);
             }
         }
-        if (object.at(RETENTION).path("whenScaled").asText().equals("Delete")) { // stopping must not delete claims
+        if (object.at(RETENTION).path("whenScaled").asString("").equals("Delete")) { // stopping must not delete claims
             annotations.put(DELETES_CLAIMS, "true");
             patch.withObject(RETENTION).put("whenScaled", "Retain");
         }
@@ -62,7 +62,7 @@ final class WorkloadPatches {
         ObjectNode patch = Json.MAPPER.createObjectNode();
         patch.withObject(ANNOTATIONS).putNull(STOPPED).putNull(DELETES_CLAIMS);
         if (isIdle(object)) {
-            switch (object.path("kind").asText()) {
+            switch (object.path("kind").asString("")) {
                 case "CronJob" -> patch.withObject("/spec").put("suspend", replicas == 0);
                 case "DaemonSet" -> patch.withObject(NODE_SELECTOR).putNull(BowlineLabels.STOPPED);
                 default -> patch.withObject("/spec").put("replicas", replicas);
@@ -82,10 +82,10 @@ final class WorkloadPatches {
     }
 
     private static boolean isIdle(JsonNode object) {
-        return switch (object.path("kind").asText()) {
-            case "CronJob" -> object.at("/spec/suspend").asBoolean();
+        return switch (object.path("kind").asString("")) {
+            case "CronJob" -> object.at("/spec/suspend").asBoolean(false);
             case "DaemonSet" -> object.at(NODE_SELECTOR).has(BowlineLabels.STOPPED);
-            default -> object.at("/spec/replicas").asInt() == 0;
+            default -> object.at("/spec/replicas").asInt(0) == 0;
         };
     }
 }

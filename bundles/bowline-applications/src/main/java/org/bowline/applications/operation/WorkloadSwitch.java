@@ -1,7 +1,5 @@
 package org.bowline.applications.operation;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +17,8 @@ import org.bowline.applications.status.PodRollout;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.StepAttempt;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Restarts, stops and starts the workloads of a revision. Calls block on the API server, and can be repeated. */
 record WorkloadSwitch(KubernetesAccess kubernetes, Troubleshooter troubleshooter) {

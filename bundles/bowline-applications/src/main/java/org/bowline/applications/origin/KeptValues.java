@@ -1,6 +1,5 @@
 package org.bowline.applications.origin;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -8,6 +7,7 @@ import org.bowline.applications.helm.ChartSecret;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.helm.Revision;
 import org.bowline.applications.values.Values;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The confidential part of an origin.

@@ -1,12 +1,12 @@
 package org.bowline.applications.origin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.MemoryBudget;
 import org.bowline.applications.state.PrivateSecrets;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.driver.kubernetes.api.KubernetesAccess;
 import org.bowline.kubernetes.client.api.ClusterState;
 import org.slf4j.Logger;
@@ -39,7 +39,7 @@ record ValueStore(KubernetesAccess kubernetes, ValueFiles files) {
         }
         try (MemoryBudget budget = MemoryBudget.open("The kept values")) {
             return Optional.of(Json.read(json.get(), KeptValues.class, budget));
-        } catch (JsonProcessingException e) { // its message may quote the values
+        } catch (MalformedJsonException e) { // its message may quote the values
             throw new IOException("The kept values " + id + " are corrupt", e);
         }
     }

@@ -1,9 +1,5 @@
 package org.bowline.applications.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What applying a CustomResourceDefinition would do. All methods are pure functions.
@@ -46,10 +46,10 @@ record DefinitionChange(Effect effect, List<String> removed) {
                         version, schema, nextSchemas.getOrDefault(version, MissingNode.getInstance()), removed));
         JsonNode stored = storageVersion(current);
         JsonNode nextStored = storageVersion(next);
-        boolean converted = next.at("/spec/conversion/strategy").asText().equals("Webhook")
+        boolean converted = next.at("/spec/conversion/strategy").asString("").equals("Webhook")
                 && !stored.path("name").equals(nextStored.path("name"));
         if (!converted) { // each write prunes an object to the storage version
-            addRemoved(stored.path("name").asText(), stored.at(SCHEMA), nextStored.at(SCHEMA), removed);
+            addRemoved(stored.path("name").asString(""), stored.at(SCHEMA), nextStored.at(SCHEMA), removed);
         }
         return new DefinitionChange(
                 Effect.UPDATED, removed.stream().distinct().limit(MAX_REMOVED).toList());
@@ -61,10 +61,10 @@ record DefinitionChange(Effect effect, List<String> removed) {
      */
     static List<String> versionsToInspect(JsonNode current, JsonNode next) {
         Set<String> served = schemas(current).keySet();
-        String stored = storageVersion(current).path("name").asText();
+        String stored = storageVersion(current).path("name").asString("");
         boolean sameVersions = schemas(next).keySet().containsAll(served)
                 && served.contains(stored)
-                && storageVersion(next).path("name").asText().equals(stored);
+                && storageVersion(next).path("name").asString("").equals(stored);
         List<String> added = new ArrayList<>();
         for (String version : sameVersions ? served : Set.<String>of()) {
             addRemoved(
@@ -99,8 +99,8 @@ record DefinitionChange(Effect effect, List<String> removed) {
     private static Map<String, JsonNode> schemas(JsonNode definition) {
         Map<String, JsonNode> schemas = new TreeMap<>();
         for (JsonNode version : definition.at("/spec/versions")) {
-            if (version.path("served").asBoolean()) {
-                schemas.put(version.path("name").asText(), version.at(SCHEMA));
+            if (version.path("served").asBoolean(false)) {
+                schemas.put(version.path("name").asString(""), version.at(SCHEMA));
             }
         }
         return schemas;
@@ -110,7 +110,7 @@ record DefinitionChange(Effect effect, List<String> removed) {
         return definition
                 .at("/spec/versions")
                 .valueStream()
-                .filter(version -> version.path("storage").asBoolean())
+                .filter(version -> version.path("storage").asBoolean(false))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
@@ -126,11 +126,11 @@ record DefinitionChange(Effect effect, List<String> removed) {
         }
         addRemoved(path + ".*", undeclared(current), undeclared(next), removed);
         Set<String> names = new TreeSet<>();
-        current.path("properties").fieldNames().forEachRemaining(names::add);
-        next.path("properties").fieldNames().forEachRemaining(names::add);
+        current.path("properties").propertyNames().forEach(names::add);
+        next.path("properties").propertyNames().forEach(names::add);
         if (!path.contains(".")) {
             names.removeAll(NEVER_PRUNED);
-        } else if (current.path(EMBEDDED).asBoolean()) {
+        } else if (current.path(EMBEDDED).asBoolean(false)) {
             names.addAll(NEVER_PRUNED);
         }
         for (String name : names) {
@@ -142,7 +142,7 @@ record DefinitionChange(Effect effect, List<String> removed) {
     }
 
     private static JsonNode field(JsonNode schema, String name) {
-        if (schema.path(EMBEDDED).asBoolean() && NEVER_PRUNED.contains(name)) {
+        if (schema.path(EMBEDDED).asBoolean(false) && NEVER_PRUNED.contains(name)) {
             return ANYTHING;
         }
         JsonNode declared = schema.path("properties").path(name);
@@ -157,10 +157,10 @@ record DefinitionChange(Effect effect, List<String> removed) {
         if (!(schema.path("items") instanceof ObjectNode items)) {
             return preserved(schema);
         }
-        return schema.path(PRESERVE).asBoolean() ? items.deepCopy().put(PRESERVE, true) : items;
+        return schema.path(PRESERVE).asBoolean(false) ? items.deepCopy().put(PRESERVE, true) : items;
     }
 
     private static JsonNode preserved(JsonNode schema) {
-        return schema.path(PRESERVE).asBoolean() ? ANYTHING : MissingNode.getInstance();
+        return schema.path(PRESERVE).asBoolean(false) ? ANYTHING : MissingNode.getInstance();
     }
 }

@@ -1,6 +1,5 @@
 package org.bowline.applications.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,6 +26,7 @@ import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.application.ObjectKey;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Decides which of a chart's CustomResourceDefinitions are applied. Definitions are shared by the whole cluster, so
@@ -103,8 +103,8 @@ final class DefinitionCheck {
 
     private Finding compare(ObjectKey key, Reply current, JsonNode next, @Nullable Rejection rejection)
             throws IOException {
-        String kind = next.at("/spec/names/kind").asText() + "."
-                + next.at("/spec/group").asText();
+        String kind = next.at("/spec/names/kind").asString("") + "."
+                + next.at("/spec/group").asString("");
         if (current.isNotFound()) {
             return new Finding(kind, DefinitionChange.NEW, null, rejection);
         }
@@ -147,18 +147,18 @@ final class DefinitionCheck {
                 .tree()
                 .at("/metadata/annotations")
                 .path("helm.sh/resource-policy")
-                .asText();
+                .asString("");
         if (plan.action() != Action.INSTALL || policy.equals("keep")) {
             return;
         }
         String version = current.at("/spec/versions")
                 .valueStream()
-                .filter(one -> one.path("served").asBoolean())
-                .map(one -> one.path("name").asText())
+                .filter(one -> one.path("served").asBoolean(false))
+                .map(one -> one.path("name").asString(""))
                 .findFirst()
                 .orElse("");
-        String apiVersion = current.at("/spec/group").asText() + "/" + version;
-        if (!server.allMatch(apiVersion, current.at("/spec/names/kind").asText(), object -> false)) {
+        String apiVersion = current.at("/spec/group").asString("") + "/" + version;
+        if (!server.allMatch(apiVersion, current.at("/spec/names/kind").asString(""), object -> false)) {
             plan.refuse(
                     ApplicationRefusals.DEFINITION_REJECTED,
                     "The definition " + definition.key().name()
@@ -194,8 +194,8 @@ final class DefinitionCheck {
     private boolean losesNoValue(JsonNode current, JsonNode next) throws IOException {
         List<String> versions = DefinitionChange.versionsToInspect(current, next);
         for (String version : versions) {
-            String apiVersion = current.at("/spec/group").asText() + "/" + version;
-            String kind = current.at("/spec/names/kind").asText();
+            String apiVersion = current.at("/spec/group").asString("") + "/" + version;
+            String kind = current.at("/spec/names/kind").asString("");
             if (!server.allMatch(apiVersion, kind, object -> DefinitionChange.keepsAllValues(next, version, object))) {
                 return false;
             }

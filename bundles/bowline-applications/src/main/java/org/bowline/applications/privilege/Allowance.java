@@ -1,6 +1,5 @@
 package org.bowline.applications.privilege;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import org.bowline.api.DisplayName;
 import org.bowline.applications.helm.HelmException;
@@ -8,6 +7,7 @@ import org.bowline.applications.values.Redactor;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.application.Requirement;
 import org.bowline.base.application.Requirements;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a confirmed plan allows.

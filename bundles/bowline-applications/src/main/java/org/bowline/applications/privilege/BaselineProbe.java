@@ -1,7 +1,5 @@
 package org.bowline.applications.privilege;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -16,6 +14,8 @@ import org.bowline.applications.helm.ServerObjects;
 import org.bowline.base.application.ObjectKey;
 import org.bowline.base.json.Json;
 import org.bowline.driver.kubernetes.api.KubernetesRefusals;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Asks the API server how a pod exceeds the Pod Security level baseline. It submits a PodTemplate as a dry run to a

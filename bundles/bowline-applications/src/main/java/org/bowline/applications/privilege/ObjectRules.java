@@ -1,6 +1,5 @@
 package org.bowline.applications.privilege;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.base.application.Manifests;
 import org.bowline.kubernetes.client.api.PodSecurity;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Describes the privileges of an object, except for those of its pods. Two revisions are compared by these sentences,
@@ -27,8 +27,8 @@ final class ObjectRules {
 
     /** Returns the privileges of an object in the application's own namespace. */
     static List<String> inOwnNamespace(JsonNode object, String namespace) {
-        String name = object.at("/metadata/name").asText();
-        return switch (object.path("kind").asText()) {
+        String name = object.at("/metadata/name").asString("");
+        return switch (object.path("kind").asString("")) {
             case "Role" ->
                 object.path("rules")
                         .valueStream()
@@ -37,7 +37,9 @@ final class ObjectRules {
             case "RoleBinding" -> describeOwnBinding(object, namespace);
             case "Secret" ->
                 name.startsWith("sh.helm.release.")
-                                || object.at("/metadata/labels/owner").asText().equals("helm")
+                                || object.at("/metadata/labels/owner")
+                                        .asString("")
+                                        .equals("helm")
                         ? List.of("The Secret " + name + " is a record of Helm, which can create any object")
                         : List.of();
             case "Ingress" ->
@@ -50,7 +52,7 @@ final class ObjectRules {
                         namespace,
                         object.at("/metadata/labels")
                                 .path("kubernetes.io/service-name")
-                                .asText(name));
+                                .asString(name));
             default -> List.of();
         };
     }
@@ -65,7 +67,7 @@ final class ObjectRules {
 
     /** Traefik's rules quote paths with backticks, which not all of its versions escape. */
     private static Stream<String> unquotedPaths(JsonNode ingress) {
-        return ingress.at("/spec/rules").findValuesAsText("path").stream()
+        return ingress.at("/spec/rules").findValuesAsString("path").stream()
                 .filter(path -> path.contains("`"))
                 .map(path -> "has a backtick in the path " + path);
     }
@@ -98,13 +100,13 @@ final class ObjectRules {
         JsonNode role = binding.path("roleRef");
         String grant = "A RoleBinding grants " + reference(role) + " in the namespace";
         List<String> privileges = new ArrayList<>();
-        if (!role.path("kind").asText().equals("Role")
-                && !NAMESPACE_ROLES.contains(role.path("name").asText())) {
+        if (!role.path("kind").asString("").equals("Role")
+                && !NAMESPACE_ROLES.contains(role.path("name").asString(""))) {
             privileges.add(grant);
         }
         for (JsonNode subject : binding.path("subjects")) {
-            boolean own = subject.path("kind").asText().equals("ServiceAccount")
-                    && List.of("", namespace).contains(subject.path("namespace").asText(""));
+            boolean own = subject.path("kind").asString("").equals("ServiceAccount")
+                    && List.of("", namespace).contains(subject.path("namespace").asString(""));
             if (!own) {
                 privileges.add(grant + " to " + reference(subject));
             }
@@ -125,7 +127,7 @@ final class ObjectRules {
 
     private static Stream<String> effects(JsonNode object) {
         JsonNode spec = object.path("spec");
-        return switch (object.path("kind").asText()) {
+        return switch (object.path("kind").asString("")) {
             case "ClusterRole", "Role" ->
                 Stream.of(
                                 object.path("rules").valueStream().map(ObjectRules::describeRule),
@@ -182,7 +184,7 @@ final class ObjectRules {
     private static boolean matches(JsonNode rule, String field, String... values) {
         return rule.path(field)
                 .valueStream()
-                .map(value -> value.asText(""))
+                .map(value -> value.asString(""))
                 .anyMatch(value -> value.equals("*") || List.of(values).contains(value));
     }
 
@@ -214,16 +216,16 @@ final class ObjectRules {
     /** The empty name of the core API group would be invisible. */
     private static String join(JsonNode list) {
         return list.valueStream()
-                .map(value -> value.asText(""))
+                .map(value -> value.asString(""))
                 .map(value -> value.isEmpty() ? "core" : value)
                 .sorted()
                 .collect(Collectors.joining(", "));
     }
 
     private static String reference(JsonNode target) {
-        String namespace = target.path("namespace").asText("");
-        return "the " + target.path("kind").asText() + " " + (namespace.isEmpty() ? "" : namespace + "/")
-                + target.path("name").asText();
+        String namespace = target.path("namespace").asString("");
+        return "the " + target.path("kind").asString("") + " " + (namespace.isEmpty() ? "" : namespace + "/")
+                + target.path("name").asString("");
     }
 
     private static Stream<String> labels(JsonNode object, String part) {
@@ -231,7 +233,7 @@ final class ObjectRules {
                 .propertyStream()
                 .filter(label -> label.getKey().contains(part))
                 .map(label -> "has the label " + label.getKey() + "="
-                        + label.getValue().asText());
+                        + label.getValue().asString(""));
     }
 
     private static Stream<String> fields(JsonNode parent, String... names) {

@@ -1,6 +1,5 @@
 package org.bowline.applications.privilege;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.bowline.base.application.Manifests;
 import org.bowline.base.application.ObjectKey;
 import org.bowline.base.yaml.YamlDocuments;
 import org.bowline.kubernetes.client.api.PodSecurity;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Collects the privileges of one rendering or revision of a chart, including those of all hooks that Bowline may run.
@@ -86,9 +86,9 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
         JsonNode tree = object.tree();
         ObjectKey key = object.key();
         if (key.kind().equals(ObjectKey.DEFINITION)
-                && tree.at("/spec/scope").asText().equals("Cluster")) {
-            clusterKinds.add(tree.at("/spec/names/kind").asText() + "."
-                    + tree.at("/spec/group").asText());
+                && tree.at("/spec/scope").asString("").equals("Cluster")) {
+            clusterKinds.add(tree.at("/spec/names/kind").asString("") + "."
+                    + tree.at("/spec/group").asString(""));
         }
         List<Privilege> privileges = new ArrayList<>(ofPods(object));
         describe(object).forEach(what -> privileges.add(Privilege.of(what, key, Privilege.Type.OTHER)));
@@ -134,7 +134,7 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
             privileges.add(
                     Privilege.of("Pods exceed the level baseline: " + violation, key, Privilege.Type.ABOVE_BASELINE));
         }
-        String priority = template.at("/spec/priorityClassName").asText();
+        String priority = template.at("/spec/priorityClassName").asString("");
         if (PodSecurity.isSystemPriority(priority)) {
             privileges.add(Privilege.of(
                     "Pods can evict others with the priority class " + priority, key, Privilege.Type.ABOVE_BASELINE));
@@ -142,7 +142,7 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
         Set<String> writable = writableVolumes(template.path("spec"));
         for (JsonNode volume : template.at("/spec/volumes")) {
             if (volume.hasNonNull("hostPath")) {
-                String access = writable.contains(volume.path("name").asText()) ? "" : ", read-only";
+                String access = writable.contains(volume.path("name").asString("")) ? "" : ", read-only";
                 privileges.add(Privilege.of(
                         "Pods mount the hostPath " + volume.at("/hostPath/path") + access,
                         key,
@@ -155,8 +155,8 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
     private static Set<String> writableVolumes(JsonNode pod) {
         return pod.findValues("volumeMounts").stream()
                 .flatMap(JsonNode::valueStream)
-                .filter(mount -> !mount.path("readOnly").booleanValue())
-                .map(mount -> mount.path("name").asText())
+                .filter(mount -> !mount.path("readOnly").booleanValue(false))
+                .map(mount -> mount.path("name").asString(""))
                 .collect(Collectors.toSet());
     }
 }

@@ -1,8 +1,5 @@
 package org.bowline.applications.shell;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +18,9 @@ import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.UsageException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The options that {@code app:install}, {@code app:configure} and {@code app:upgrade} share. */
 public abstract class DeployCommand extends ApplicationChangeCommand {
@@ -59,7 +59,7 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
                 service(Packages.class).find(named).id().value(); // a later upload must not replace what is confirmed
         Map<String, JsonNode> single = new LinkedHashMap<>();
         for (String path : orNone(prompted)) { // before the file, which the client may send in place of the terminal
-            single.put(pointer(path), TextNode.valueOf(out.promptSecret(path + ": ")));
+            single.put(pointer(path), StringNode.valueOf(out.promptSecret(path + ": ")));
         }
         try (MemoryBudget budget = MemoryBudget.open("The chart with its values")) {
             if (!orNone(assignments).isEmpty()) {
@@ -107,7 +107,7 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
 
     private static JsonNode parseValue(String text, MemoryBudget budget) throws IOException {
         boolean typed = text.matches("true|false|null|-?(0|[1-9]\\d{0,17})|\\[.*]|\\{.*}|\".*\"");
-        return typed ? Values.parse("value: " + text, budget).get("value") : TextNode.valueOf(text);
+        return typed ? Values.parse("value: " + text, budget).get("value") : StringNode.valueOf(text);
     }
 
     private String readFile() throws IOException, UsageException {

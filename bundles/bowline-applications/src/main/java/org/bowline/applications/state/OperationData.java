@@ -1,6 +1,5 @@
 package org.bowline.applications.state;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.bowline.applications.values.Values;
 import org.bowline.base.application.ObjectKey;
 import org.bowline.base.json.Json;
 import org.bowline.kubernetes.client.api.ClusterState;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The confidential part of an operation, stored in {@link PrivateSecrets}. The data of an application's last operation

@@ -1,9 +1,5 @@
 package org.bowline.applications.values;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -11,6 +7,10 @@ import java.util.stream.IntStream;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.model.ApplicationRefusals;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds the current value for each {@link Settings#MASK} in a user's input. A list item is never identified by its
@@ -40,7 +40,7 @@ record MaskedInput(JsonNode current, JsonNode shown) {
         if (input instanceof ArrayNode list) {
             return list.equals(shown) ? current.deepCopy() : unmaskItems(list, pointer);
         }
-        if (!input.asText().equals(Settings.MASK)) {
+        if (!input.asString("").equals(Settings.MASK)) {
             return input;
         }
         if (!current.isValueNode()) {
@@ -62,14 +62,14 @@ record MaskedInput(JsonNode current, JsonNode shown) {
     }
 
     private static boolean hasMask(JsonNode value) {
-        return value.asText().equals(Settings.MASK) || value.valueStream().anyMatch(MaskedInput::hasMask);
+        return value.asString("").equals(Settings.MASK) || value.valueStream().anyMatch(MaskedInput::hasMask);
     }
 
     /** Finds the only item that looks the same or, failing that, the only one with the same name. */
     private MaskedInput earlierItem(JsonNode item) {
         List<Integer> matches = indexesOf(item::equals);
         JsonNode name = item.path("name");
-        if (matches.isEmpty() && name.isTextual() && !hasMask(name)) {
+        if (matches.isEmpty() && name.isString() && !hasMask(name)) {
             matches = indexesOf(other -> other.path("name").equals(name));
         }
         return matches.size() == 1 ? new MaskedInput(current.path(matches.get(0)), shown.path(matches.get(0))) : NONE;

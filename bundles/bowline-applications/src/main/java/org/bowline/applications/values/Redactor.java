@@ -1,6 +1,5 @@
 package org.bowline.applications.values;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -9,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.api.settings.Settings;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Removes known secrets from messages and logs, also if they are split into lines, quoted or encoded. Immutable. */
 public final class Redactor {
@@ -23,7 +23,7 @@ public final class Redactor {
                 .flatMap(secret -> Stream.concat(
                         secret.lines().map(String::strip),
                         Stream.of(
-                                new String(JsonStringEncoder.getInstance().quoteAsString(secret)),
+                                new String(JsonStringEncoder.getInstance().quoteAsCharArray(secret)),
                                 urlQuery(secret),
                                 Base64.getEncoder().encodeToString(secret.getBytes(StandardCharsets.UTF_8)))))
                 .filter(form -> form.length() >= MIN_LENGTH)

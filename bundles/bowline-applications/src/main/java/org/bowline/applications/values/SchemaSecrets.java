@@ -1,7 +1,5 @@
 package org.bowline.applications.values;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -12,6 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The secret values that a chart's {@code values.schema.json} declares, as JSON pointers. Helm does the validation.
@@ -40,7 +40,7 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
         JsonNode root;
         try {
             root = Json.tree(text.getBytes(StandardCharsets.UTF_8), budget);
-        } catch (JsonProcessingException e) {
+        } catch (MalformedJsonException e) {
             return new SchemaSecrets(Set.of(), Set.of()); // Helm reports a malformed schema
         }
         Set<String> all = new TreeSet<>();
@@ -49,14 +49,14 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
         for (int visits = 1; !queue.isEmpty(); ) {
             Visit visit = queue.remove();
             JsonNode schema = visit.schema();
-            boolean generate =
-                    schema.path("x-generate").asBoolean() && !visit.pointer().isEmpty();
+            boolean generate = schema.path("x-generate").asBoolean(false)
+                    && !visit.pointer().isEmpty();
             if (generate) {
                 generated.add(visit.pointer());
             }
             if (generate
-                    || schema.path("writeOnly").asBoolean()
-                    || schema.path("format").asText().equals("password")
+                    || schema.path("writeOnly").asBoolean(false)
+                    || schema.path("format").asString("").equals("password")
                     || (isString(schema) && Values.hasSecretName(visit.pointer()))) {
                 all.add(visit.pointer());
             }
@@ -77,8 +77,8 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
 
     private static boolean isString(JsonNode schema) {
         JsonNode type = schema.path("type");
-        return type.asText().equals("string")
-                || type.valueStream().anyMatch(one -> one.asText().equals("string"));
+        return type.asString("").equals("string")
+                || type.valueStream().anyMatch(one -> one.asString("").equals("string"));
     }
 
     private static List<Visit> children(JsonNode root, Visit visit) {
@@ -91,7 +91,7 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
         for (String combination : List.of("allOf", "anyOf", "oneOf")) {
             schema.path(combination).forEach(part -> children.add(new Visit(visit.pointer(), part, depth)));
         }
-        String reference = schema.path("$ref").asText();
+        String reference = schema.path("$ref").asString("");
         if (reference.startsWith("#/") && reference.length() <= MAX_REFERENCE) {
             children.add(new Visit(visit.pointer(), root.at(reference.substring(1)), depth));
         }

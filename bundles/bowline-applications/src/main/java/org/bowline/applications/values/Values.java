@@ -1,10 +1,5 @@
 package org.bowline.applications.values;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.SecureRandom;
@@ -32,6 +27,11 @@ import org.bowline.base.yaml.YamlException;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The values that a user has set for a release, and the knowledge of which of them are secret. Immutable.
@@ -95,7 +95,7 @@ public final class Values {
     /** Includes the JSON pointers, because a long key is repeated in the pointer of every value below it. */
     private static void charge(JsonNode node, long pointerLength, MemoryBudget budget) throws RefusedException {
         budget.charge(
-                NODE_COST + CHARACTER_COST * (pointerLength + node.asText().length()));
+                NODE_COST + CHARACTER_COST * (pointerLength + node.asString("").length()));
         for (Map.Entry<String, JsonNode> field : node.properties()) {
             charge(field.getValue(), pointerLength + 1 + field.getKey().length(), budget);
         }
@@ -159,7 +159,7 @@ public final class Values {
 
     /** Returns whether the value at a JSON pointer is set and not empty. */
     public boolean has(String pointer) {
-        return !tree.at(pointer).asText("").isEmpty();
+        return !tree.at(pointer).asString("").isEmpty();
     }
 
     /** Returns a copy with a random password at each JSON pointer. */
@@ -167,12 +167,12 @@ public final class Values {
         ObjectNode next = tree.deepCopy();
         SecureRandom random = new SecureRandom();
         for (String pointer : pointers) {
-            if (!pointer.matches("(/[^/]+)+") || !isSecret(pointer, TextNode.valueOf("generated"))) {
+            if (!pointer.matches("(/[^/]+)+") || !isSecret(pointer, StringNode.valueOf("generated"))) {
                 throw invalid("Only a secret value can be generated, and " + path(pointer) + " is not one");
             }
             StringBuilder password = new StringBuilder();
             random.ints(GENERATED_LENGTH, 0, ALPHABET.length()).forEach(at -> password.append(ALPHABET.charAt(at)));
-            put(next, pointer, TextNode.valueOf(password.toString()));
+            put(next, pointer, StringNode.valueOf(password.toString()));
         }
         return new Values(next, declared);
     }
@@ -181,8 +181,8 @@ public final class Values {
     public Map<String, String> secrets() {
         Map<String, String> secrets = new TreeMap<>();
         leaves(tree).forEach((pointer, value) -> {
-            if ((value.isTextual() || value.isNumber()) && !value.asText().isEmpty() && isSecret(pointer, value)) {
-                secrets.put(pointer, value.asText());
+            if ((value.isString() || value.isNumber()) && !value.asString("").isEmpty() && isSecret(pointer, value)) {
+                secrets.put(pointer, value.asString(""));
             }
         });
         return secrets;
@@ -190,11 +190,11 @@ public final class Values {
 
     private boolean isSecret(String pointer, JsonNode value) {
         boolean variable = pointer.endsWith("/value") // an environment variable
-                && isSecretName(tree.at(pointer.replaceFirst("value$", "name")).asText());
+                && isSecretName(tree.at(pointer.replaceFirst("value$", "name")).asString(""));
         return variable
                 || declared.stream().anyMatch(secret -> (pointer + "/").startsWith(secret + "/"))
                 || hasSecretName(pointer)
-                || SECRET_TEXT.matcher(value.asText()).find();
+                || SECRET_TEXT.matcher(value.asString("")).find();
     }
 
     /** Returns a copy of the values, including the secrets. */
@@ -205,7 +205,7 @@ public final class Values {
     /** Returns JSON pointers to the strings that are secret, or would be if they were not empty or null. */
     public List<String> secretPointers() {
         return leaves(tree).entrySet().stream()
-                .filter(leaf -> leaf.getValue().isTextual() || leaf.getValue().isNull())
+                .filter(leaf -> leaf.getValue().isString() || leaf.getValue().isNull())
                 .filter(leaf -> isSecret(leaf.getKey(), leaf.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -216,7 +216,7 @@ public final class Values {
         ObjectNode masked = tree.deepCopy();
         secrets().keySet().forEach(pointer -> {
             JsonPointer path = JsonPointer.compile(pointer);
-            set(masked.at(path.head()), path.last(), TextNode.valueOf(Settings.MASK));
+            set(masked.at(path.head()), path.last(), StringNode.valueOf(Settings.MASK));
         });
         return masked;
     }
@@ -245,7 +245,7 @@ public final class Values {
     /** Returns JSON pointers to the masks in a user's input that {@link #with} cannot replace with a current value. */
     public List<String> missingSecrets(ObjectNode input) {
         List<String> masks = leaves(input).entrySet().stream()
-                .filter(leaf -> leaf.getValue().asText().equals(Settings.MASK))
+                .filter(leaf -> leaf.getValue().asString("").equals(Settings.MASK))
                 .map(Map.Entry::getKey)
                 .toList();
         List<String> unset = masks.stream().filter(pointer -> !has(pointer)).toList();
@@ -287,7 +287,7 @@ public final class Values {
             return "";
         }
         boolean whole = value.canConvertToExactIntegral() && value.canConvertToLong();
-        return whole ? String.valueOf(value.asLong()) : value.toString();
+        return whole ? String.valueOf(value.asLong(0)) : value.toString();
     }
 
     private static String shown(@Nullable JsonNode value, boolean secret) {

@@ -3,9 +3,9 @@ package org.bowline.applications.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bowline.applications.Fixtures.object;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class FieldHandoverTest {
     private static final String HELM = "{manager: helm, operation: Apply, fieldsV1: {'f:spec': {%s}}}";

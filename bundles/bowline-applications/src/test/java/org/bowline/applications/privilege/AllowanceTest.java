@@ -2,7 +2,6 @@ package org.bowline.applications.privilege;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import org.bowline.applications.Fixtures;
@@ -10,6 +9,7 @@ import org.bowline.applications.helm.HelmException;
 import org.bowline.applications.helm.Rendered;
 import org.bowline.applications.values.Redactor;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class AllowanceTest {
     private static final String POD = "{kind: Pod, spec: {initContainers: [{image: '%s'}]}}";

@@ -2,7 +2,6 @@ package org.bowline.applications.privilege;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.Manifests;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class ObjectRulesTest {
     private static JsonNode parse(String yaml) throws IOException {

@@ -3,13 +3,13 @@ package org.bowline.applications.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.bowline.api.MemoryBudget;
 import org.bowline.spi.shell.UsageException;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class DeployCommandTest {
     private static Map<String, JsonNode> set(String... assignments) throws IOException, UsageException {

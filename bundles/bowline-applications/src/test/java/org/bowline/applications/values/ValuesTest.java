@@ -3,7 +3,6 @@ package org.bowline.applications.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class ValuesTest {
     @AutoClose
@@ -38,7 +38,7 @@ class ValuesTest {
                 """, "/licence");
 
         assertThat(values.secrets()).containsOnlyKeys("/licence", "/auth/rootPassword", "/env/0/value", "/url");
-        assertThat(values.masked().at("/env/0/value").asText()).isEqualTo(Settings.MASK);
+        assertThat(values.masked().at("/env/0/value").asString()).isEqualTo(Settings.MASK);
     }
 
     @Test

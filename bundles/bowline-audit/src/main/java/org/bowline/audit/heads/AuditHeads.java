@@ -1,6 +1,5 @@
 package org.bowline.audit.heads;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,6 +19,7 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stores the audit log heads that members have published, in {@code heads.json}. For example:
@@ -111,9 +111,9 @@ public final class AuditHeads {
 
     private static Optional<AuditHead> read(byte[] value, Instant now) {
         try {
-            JsonNode node = Json.MAPPER.readTree(value);
+            JsonNode node = Json.checked(() -> Json.MAPPER.readTree(value));
             return Optional.of(new AuditHead(
-                    node.path("number").asLong(), node.path("hash").asText(), now, false));
+                    node.path("number").asLong(0), node.path("hash").asString(""), now, false));
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty(); // the member's log is still empty, or its report is malformed
         }
@@ -143,8 +143,7 @@ public final class AuditHeads {
     /** Loads the saved heads. If the file is corrupt, heads are collected again from presence. */
     public synchronized void load() {
         try {
-            heads = file.readOrDelete(
-                            bytes -> Json.MAPPER.readValue(bytes, Stored.class).heads())
+            heads = file.readOrDelete(bytes -> Json.decode(bytes, Stored.class).heads())
                     .orElse(heads);
         } catch (IOException e) {
             LOG.warn("Could not load the saved audit heads; collecting them again", e);

@@ -1,8 +1,6 @@
 package org.bowline.audit.log;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,6 +17,8 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * Encodes and decodes audit log lines. A line is one JSON object in UTF-8, followed by a line feed, with these fields:
@@ -124,7 +124,7 @@ public final class LineCodec {
         if (raw.length > MAX_LINE_SIZE) {
             throw new IOException("the audit line is " + raw.length + " bytes long, but the limit is " + MAX_LINE_SIZE);
         }
-        Fields fields = READER.readValue(raw);
+        Fields fields = Json.checked(() -> READER.readValue(raw));
         if (fields == null
                 || !fields.complete()
                 || !fields.withinLimits()

@@ -1,6 +1,5 @@
 package org.bowline.audit.wire;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import org.bowline.api.peers.Peers;
 import org.bowline.audit.log.AuditLogReader;
 import org.bowline.audit.log.ChainCheck;
 import org.bowline.audit.log.LineCodec;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.base.rpc.Rpc;
 
 /** The client side of {@code audit/1}. A page from a host may contain only that host's own lines. */
@@ -69,7 +69,7 @@ public final class AuditRequester {
             return rpc.stream(host, request, timeout, lines, AuditRequest.End.class);
         } catch (SocketTimeoutException e) {
             throw new IOException("the host is not responding in time", e);
-        } catch (JsonProcessingException e) { // the original message would quote untrusted input
+        } catch (MalformedJsonException e) { // the original message would quote untrusted input
             throw new IOException("the host sent a malformed response", e);
         }
     }

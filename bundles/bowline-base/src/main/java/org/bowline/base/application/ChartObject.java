@@ -1,6 +1,5 @@
 package org.bowline.base.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -14,6 +13,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.ScalarEvent;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One object of a rendered chart. It may contain secrets.
@@ -75,7 +75,7 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
                     boolean item = !object.equals(document);
                     // Helm takes anything with items for a list, and gives the list's kind to an item without one.
                     boolean unusualList = object.has("items")
-                            || object.path("kind").asText("").isEmpty();
+                            || object.path("kind").asString("").isEmpty();
                     Form plain = item ? Form.LIST_ITEM : Form.DOCUMENT;
                     handler.accept(new ChartObject(
                             ObjectKey.of(object, namespace),
@@ -116,7 +116,7 @@ public record ChartObject(ObjectKey key, JsonNode tree, String text, Form form) 
     }
 
     public String apiVersion() {
-        return tree.path("apiVersion").asText();
+        return tree.path("apiVersion").asString("");
     }
 
     /** Returns a copy for another namespace, which also replaces the references to the present one. */

@@ -1,10 +1,5 @@
 package org.bowline.base.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
@@ -20,6 +15,11 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads Kubernetes objects and Helm values from untrusted YAML. Thread-safe. */
 public final class Manifests {
@@ -47,7 +47,7 @@ public final class Manifests {
 
     /** Returns the document if it is a Kubernetes object, or its items if it is a List. */
     static List<JsonNode> objects(JsonNode document) {
-        if (document.path("kind").asText().endsWith("List") && document.has("items")) {
+        if (document.path("kind").asString("").endsWith("List") && document.has("items")) {
             return document.path("items").valueStream().toList();
         }
         return document.has("kind") ? List.of(document) : List.of();
@@ -55,7 +55,7 @@ public final class Manifests {
 
     /** Returns an object's API group, such as {@code apps}. The name of the core group is empty. */
     public static String apiGroup(JsonNode object) {
-        String apiVersion = object.path("apiVersion").asText();
+        String apiVersion = object.path("apiVersion").asString("");
         return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
     }
 
@@ -66,7 +66,7 @@ public final class Manifests {
 
     /** Like {@link #podSpec}, but returns its parent, which also has the pod's metadata. */
     public static JsonNode podTemplate(JsonNode object) {
-        return switch (object.path("kind").asText()) {
+        return switch (object.path("kind").asString("")) {
             case "Pod" -> object;
             case "CronJob" -> object.at("/spec/jobTemplate/spec/template");
             case "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job" ->
@@ -80,7 +80,7 @@ public final class Manifests {
         JsonNode events = object.at("/metadata/annotations").path("helm.sh/hook");
         return events.isMissingNode()
                 ? List.of()
-                : List.of(events.asText().strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
+                : List.of(events.asString("").strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
     }
 
     /**
@@ -94,14 +94,14 @@ public final class Manifests {
 
     /** Returns the images of all containers in an object, as they are written. Custom resources are searched too. */
     public static List<String> images(JsonNode object) {
-        if (object.path("kind").asText().equals("CustomResourceDefinition")) {
+        if (object.path("kind").asString("").equals("CustomResourceDefinition")) {
             return List.of();
         }
         return CONTAINER_LISTS.stream()
                 .flatMap(name -> object.findValues(name).stream())
                 .filter(JsonNode::isArray)
                 .flatMap(JsonNode::valueStream)
-                .map(container -> container.path("image").asText("").strip())
+                .map(container -> container.path("image").asString("").strip())
                 .filter(image -> !image.isEmpty())
                 .distinct()
                 .toList();
@@ -155,6 +155,6 @@ public final class Manifests {
         if (tag.equals(Tag.FLOAT) && text.matches("[-+]?\\d{0,20}\\.\\d{1,20}([eE][-+]?\\d{1,2})?")) {
             return json.numberNode(Double.parseDouble(text));
         }
-        return json.textNode(text);
+        return json.stringNode(text);
     }
 }

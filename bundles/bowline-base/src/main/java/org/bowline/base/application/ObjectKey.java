@@ -1,6 +1,6 @@
 package org.bowline.base.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** Identifies an object in a cluster. */
 public record ObjectKey(String kind, String namespace, String name) {
@@ -8,11 +8,11 @@ public record ObjectKey(String kind, String namespace, String name) {
 
     /** @param defaultNamespace used if the object specifies none, even if its kind has no namespaces */
     public static ObjectKey of(JsonNode object, String defaultNamespace) {
-        String own = object.at("/metadata/namespace").asText("");
+        String own = object.at("/metadata/namespace").asString("");
         return new ObjectKey(
-                object.path("kind").asText(),
+                object.path("kind").asString(""),
                 own.isEmpty() ? defaultNamespace : own,
-                object.at("/metadata/name").asText());
+                object.at("/metadata/name").asString(""));
     }
 
     /** Returns {@code Kind namespace/name}. */

@@ -1,6 +1,5 @@
 package org.bowline.base.application;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import org.bowline.base.archive.TarHeader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.StrictJson;
 import org.bowline.base.release.Envelope;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The first members of a package: {@code oci-layout}, {@code index.json}, the envelope, {@code bowline-contents.json},

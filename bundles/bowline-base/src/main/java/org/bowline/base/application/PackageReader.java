@@ -16,6 +16,7 @@ import org.bowline.base.application.PackageHeader.Blob;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.io.BulkInputStream;
+import org.bowline.base.json.Json;
 import org.bowline.base.json.StrictJson;
 import org.bowline.base.release.Envelope;
 
@@ -59,7 +60,8 @@ public final class PackageReader {
         budget.charge(PARSED_COST * size);
         Map<String, byte[]> expected;
         try { // only parses, so an IOException means invalid data
-            var contents = StrictJson.MAPPER.readValue(members.get(3), PackageHeader.Contents.class);
+            var contents =
+                    Json.checked(() -> StrictJson.MAPPER.readValue(members.get(3), PackageHeader.Contents.class));
             if (contents == null) {
                 throw notAPackage();
             }

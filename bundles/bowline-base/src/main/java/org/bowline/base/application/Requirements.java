@@ -1,11 +1,11 @@
 package org.bowline.base.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the {@link Requirement}s of one untrusted object. Custom resources have none. */
 public final class Requirements {
@@ -44,24 +44,24 @@ public final class Requirements {
     private void addObject(JsonNode object) {
         JsonNode spec = object.path("spec");
         addIfSet(Requirement.Type.NAMESPACE, object.at("/metadata/namespace"));
-        switch (object.path("kind").asText()) {
+        switch (object.path("kind").asString("")) {
             case "PersistentVolumeClaim" -> addClaim(spec);
             case "Service" -> addService(spec);
             case "Ingress" -> {
                 JsonNode annotation = object.at("/metadata/annotations").path("kubernetes.io/ingress.class");
                 add(
                         Requirement.Type.INGRESS_CLASS,
-                        spec.path("ingressClassName").asText(annotation.asText("")));
+                        spec.path("ingressClassName").asString(annotation.asString("")));
                 addRoutes(spec);
             }
             case "HorizontalPodAutoscaler" -> addMetrics(spec.path("metrics"));
             case "NetworkPolicy" -> add(Requirement.Type.NETWORK_POLICY, "");
             case "Deployment", "StatefulSet" -> {
                 spec.path("volumeClaimTemplates").forEach(template -> addClaim(template.path("spec")));
-                if (spec.path("replicas").asInt() > 1 && avoidsItsOwnPods(spec.path("template"))) {
+                if (spec.path("replicas").asInt(0) > 1 && avoidsItsOwnPods(spec.path("template"))) {
                     add(
                             Requirement.Type.SEPARATE_NODES,
-                            String.valueOf(spec.path("replicas").asInt()));
+                            String.valueOf(spec.path("replicas").asInt(0)));
                 }
             }
             default -> {}
@@ -69,13 +69,13 @@ public final class Requirements {
     }
 
     private void addClaim(JsonNode claim) {
-        if (!claim.path("volumeName").asText("").isEmpty()) {
+        if (!claim.path("volumeName").asString("").isEmpty()) {
             return;
         }
         if (claim.hasNonNull("storageClassName")) {
-            add(Requirement.Type.STORAGE_CLASS, claim.get("storageClassName").asText());
+            add(Requirement.Type.STORAGE_CLASS, claim.get("storageClassName").asString(""));
         }
-        if (claim.path("volumeMode").asText().equals("Block")) {
+        if (claim.path("volumeMode").asString("").equals("Block")) {
             add(Requirement.Type.VOLUME_FEATURE, "volumeMode: Block");
         }
         for (String field : List.of("selector", "dataSource", "dataSourceRef")) {
@@ -86,7 +86,7 @@ public final class Requirements {
     }
 
     private void addService(JsonNode service) {
-        if (!service.path("type").asText().equals("LoadBalancer")) {
+        if (!service.path("type").asString("").equals("LoadBalancer")) {
             return;
         }
         if (service.hasNonNull("loadBalancerClass")) {
@@ -97,7 +97,7 @@ public final class Requirements {
         for (JsonNode port : service.path("ports")) {
             add(
                     Requirement.Type.LOAD_BALANCER_PORT,
-                    port.path("port").asText() + "/" + port.path("protocol").asText("TCP"));
+                    port.path("port").asString("") + "/" + port.path("protocol").asString("TCP"));
         }
     }
 
@@ -110,7 +110,8 @@ public final class Requirements {
                 add(
                         Requirement.Type.INGRESS_ROUTE,
                         Requirement.route(
-                                rule.path("host").asText(""), path.path("path").asText("")));
+                                rule.path("host").asString(""),
+                                path.path("path").asString("")));
             }
         }
     }
@@ -123,7 +124,7 @@ public final class Requirements {
         for (JsonNode metric : metrics) {
             add(
                     Requirement.Type.METRICS,
-                    OTHER_METRICS.getOrDefault(metric.path("type").asText(), RESOURCE_METRICS));
+                    OTHER_METRICS.getOrDefault(metric.path("type").asString(""), RESOURCE_METRICS));
         }
     }
 
@@ -144,8 +145,8 @@ public final class Requirements {
     }
 
     private static boolean isIn(JsonNode labels, JsonNode expression) {
-        JsonNode value = labels.path(expression.path("key").asText());
-        return expression.path("operator").asText().equals("In")
+        JsonNode value = labels.path(expression.path("key").asString(""));
+        return expression.path("operator").asString("").equals("In")
                 && expression.path("values").valueStream().anyMatch(value::equals);
     }
 
@@ -154,7 +155,7 @@ public final class Requirements {
         addIfSet(Requirement.Type.PRIORITY_CLASS, pod.path("priorityClassName"));
         addIfSet(Requirement.Type.RUNTIME_CLASS, pod.path("runtimeClassName"));
         pod.path("nodeSelector")
-                .forEachEntry((label, value) -> add(Requirement.Type.NODE_LABEL, label + "=" + value.asText()));
+                .forEachEntry((label, value) -> add(Requirement.Type.NODE_LABEL, label + "=" + value.asString("")));
         for (JsonNode volume : pod.path("volumes")) {
             addUnlessOptional(Requirement.Type.SECRET, volume.path("secret"), "secretName");
             addUnlessOptional(Requirement.Type.CONFIG_MAP, volume.path("configMap"), "name");
@@ -164,7 +165,7 @@ public final class Requirements {
         for (String list : List.of("initContainers", "containers")) {
             pod.path(list)
                     .forEach(container ->
-                            addContainer(container, pod.path("hostNetwork").asBoolean()));
+                            addContainer(container, pod.path("hostNetwork").asBoolean(false)));
         }
     }
 
@@ -178,26 +179,29 @@ public final class Requirements {
             addUnlessOptional(Requirement.Type.CONFIG_MAP, source.path("configMapRef"), "name");
         }
         for (JsonNode port : container.path("ports")) {
-            if (!hostNetwork && port.path("hostPort").asInt() > 0) {
+            if (!hostNetwork && port.path("hostPort").asInt(0) > 0) {
                 addIfSet(Requirement.Type.HOST_PORT, port.get("hostPort"));
             }
         }
         Map<String, String> requests = new TreeMap<>();
         for (String field : List.of("limits", "requests")) { // a limit is the default for its request
-            container.path("resources").path(field).forEachEntry((name, size) -> requests.put(name, size.asText("0")));
+            container
+                    .path("resources")
+                    .path(field)
+                    .forEachEntry((name, size) -> requests.put(name, size.asString("0")));
         }
         requests.forEach((name, size) -> add(Requirement.Type.NODE_RESOURCE, name + "=" + size));
     }
 
     private void addUnlessOptional(Requirement.Type type, JsonNode reference, String field) {
-        if (!reference.path("optional").asBoolean()) {
+        if (!reference.path("optional").asBoolean(false)) {
             addIfSet(type, reference.path(field));
         }
     }
 
     private void addIfSet(Requirement.Type type, JsonNode value) {
-        if (!value.asText("").isEmpty()) {
-            add(type, value.asText());
+        if (!value.asString("").isEmpty()) {
+            add(type, value.asString(""));
         }
     }
 

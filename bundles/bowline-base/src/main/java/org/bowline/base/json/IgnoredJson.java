@@ -1,7 +1,7 @@
 package org.bowline.base.json;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A placeholder that accepts and discards any JSON value. Use it to read only the keys and revisions of a slice. Slices

@@ -1,40 +1,44 @@
 package org.bowline.base.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.bowline.api.MemoryBudget;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.deser.std.FromStringDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * The JSON format for files and for messages between hosts. Unknown fields are ignored, nulls are omitted, and times
  * are written as ISO 8601 strings.
+ *
+ * <p>Jackson's exceptions are unchecked, but a malformed file or message can occur at any time. Therefore, parse with
+ * the methods of this class, which throw {@link IOException}, or catch {@link JacksonException} where you parse.
  */
 public final class Json {
     /**
-     * Use this mapper only for types from this module and the API. Use a copy for other types, because the mapper would
+     * Use this mapper only for types from this module and the API. Rebuild it for other types, because the mapper would
      * retain their class loaders.
      */
-    public static final ObjectMapper MAPPER = JsonMapper.builder()
+    public static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .addModule(new SimpleModule("times")
                     .addSerializer(Instant.class, ToStringSerializer.instance)
                     .addSerializer(Duration.class, ToStringSerializer.instance)
@@ -42,8 +46,8 @@ public final class Json {
                     .addDeserializer(Duration.class, new FromText<>(Duration.class, Duration::parse)))
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
+            .changeDefaultPropertyInclusion(
+                    _ -> JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL))
             .build();
 
     private static final int TOKEN_COST = 128; // bytes of heap for a node or a field name, and its entry in the parent
@@ -61,7 +65,7 @@ public final class Json {
     public static <T> T read(byte[] json, Class<T> type, MemoryBudget budget) throws IOException {
         Object value = read(json, MAPPER.readerFor(type), budget);
         if (value == null) {
-            throw new JsonParseException("the JSON document is null");
+            throw new MalformedJsonException("the JSON document is null");
         }
         return type.cast(value);
     }
@@ -70,13 +74,12 @@ public final class Json {
      * Parses untrusted JSON. The budget is charged for the whole result before any of it is built.
      *
      * @return null if the document is {@code null}
-     * @throws JsonProcessingException if the document is invalid; the message may quote it
+     * @throws MalformedJsonException if the document is invalid
      * @throws org.bowline.api.RefusedException if the budget is exhausted
      */
     public static @Nullable Object read(byte[] json, ObjectReader reader, MemoryBudget budget) throws IOException {
-        ObjectReader isolated = withOwnNames(reader);
         budget.charge((long) BYTE_COST * json.length);
-        try (JsonParser parser = isolated.createParser(json);
+        try (JsonParser parser = parserWithOwnNames(json, reader);
                 MemoryBudget buffers = budget.part()) {
             long longestToken = 0;
             long previousOffset = 0;
@@ -88,25 +91,71 @@ public final class Json {
             }
             // Jackson copies a string twice while it decodes it.
             buffers.charge(2L * BYTE_COST * Math.max(longestToken, json.length - previousOffset));
-            return isolated.readValue(json);
+            return readWithOwnNames(json, reader);
+        } catch (JacksonException e) {
+            throw toChecked(e);
+        }
+    }
+
+    private static @Nullable Object readWithOwnNames(byte[] json, ObjectReader reader) {
+        try (JsonParser parser = parserWithOwnNames(json, reader)) {
+            if (parser.nextToken() == null) {
+                return reader.readValue(json); // an empty document is a missing node, or an error for other types
+            }
+            return reader.readValue(parser);
         }
     }
 
     /** A shared factory retains thousands of field names from earlier documents, and each can be 50 KB long. */
-    private static ObjectReader withOwnNames(ObjectReader reader) {
-        return reader.with(new JsonFactoryBuilder(reader.getFactory())
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+    private static JsonParser parserWithOwnNames(byte[] json, ObjectReader reader) {
+        return ((JsonFactory) reader.parserFactory())
+                .rebuild()
+                .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
                 .disable(JsonFactory.Feature.CHARSET_DETECTION) // only UTF-8 has byte offsets
-                .build());
+                .build()
+                .createParser(ObjectReadContext.empty(), json);
+    }
+
+    /**
+     * Runs a call to Jackson, and returns its result.
+     *
+     * @throws MalformedJsonException if the document is invalid
+     * @throws IOException if the underlying stream fails
+     */
+    public static <T> T checked(Supplier<T> call) throws IOException {
+        try {
+            return call.get();
+        } catch (JacksonException e) {
+            throw toChecked(e);
+        }
+    }
+
+    /** Returns the stream's own exception if that failed, and otherwise a {@link MalformedJsonException}. */
+    public static IOException toChecked(JacksonException failure) {
+        if (failure instanceof JacksonIOException && failure.getCause() instanceof IOException stream) {
+            return stream;
+        }
+        return new MalformedJsonException(failure);
+    }
+
+    /**
+     * Parses a document whose size is known to be reasonable, such as a file that the agent wrote.
+     *
+     * @return null if the document is {@code null}
+     * @throws MalformedJsonException if the document is invalid
+     */
+    public static <T> T decode(byte[] json, Class<T> type) throws IOException {
+        return checked(() -> MAPPER.readValue(json, type));
+    }
+
+    /** Like {@link #decode(byte[], Class)}, for a string. */
+    public static <T> T decode(String json, Class<T> type) throws IOException {
+        return checked(() -> MAPPER.readValue(json, type));
     }
 
     /** Serialises a value that is known to be serialisable, such as a record of strings and numbers. */
     public static byte[] bytes(Object value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise " + value.getClass() + " to JSON", e);
-        }
+        return MAPPER.writeValueAsBytes(value);
     }
 
     /**
@@ -116,11 +165,13 @@ public final class Json {
      */
     public static <T> T read(byte[] json, Class<T> type) throws IOException {
         try {
-            ObjectReader shared = MAPPER.readerFor(type);
-            ObjectReader reader = json.length > MAX_SHARED_NAMES ? withOwnNames(shared) : shared;
-            return Optional.ofNullable(reader.<T>readValue(json))
-                    .orElseThrow(() -> new IOException("the peer's message is null"));
-        } catch (JsonProcessingException e) {
+            ObjectReader reader = MAPPER.readerFor(type);
+            Object value = json.length > MAX_SHARED_NAMES ? readWithOwnNames(json, reader) : reader.readValue(json);
+            if (value == null) {
+                throw new IOException("the peer's message is null");
+            }
+            return type.cast(value);
+        } catch (JacksonException e) {
             throw new IOException("the peer's message cannot be parsed", e);
         }
     }
@@ -132,14 +183,13 @@ public final class Json {
     public static <T> Optional<T> parse(String json, Class<T> type) {
         try {
             return Optional.ofNullable(MAPPER.readValue(json, type));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }
 
     private static final class FromText<T> extends FromStringDeserializer<T> {
-        private static final long serialVersionUID = 1L;
-        private final transient Function<String, T> parse;
+        private final Function<String, T> parse;
 
         FromText(Class<T> type, Function<String, T> parse) {
             super(type);

@@ -1,6 +1,5 @@
 package org.bowline.base.kubernetes;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
 import org.bowline.base.archive.TarReader;
 import org.bowline.base.hash.Sha256;
 import org.bowline.base.json.StrictJson;
+import tools.jackson.core.JacksonException;
 
 /**
  * The table of contents of a Kubernetes bundle.
@@ -152,10 +152,10 @@ public record KubernetesManifest(
                 throw new IllegalArgumentException("the document is null");
             }
             return manifest;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             String reason = e.getCause() instanceof IllegalArgumentException invalid // from a constructor
                     ? invalid.getMessage()
-                    : e instanceof JsonProcessingException syntax ? syntax.getOriginalMessage() : e.getMessage();
+                    : e.getOriginalMessage();
             String line = String.valueOf(reason).replaceAll("[^ -~]", "?");
             throw new IllegalArgumentException(line.substring(0, Math.min(line.length(), MAX_MESSAGE)), e);
         }
@@ -163,11 +163,7 @@ public record KubernetesManifest(
 
     /** Returns the content of {@value #FILE}. Equal manifests give equal bytes. */
     public byte[] toJson() {
-        try {
-            return StrictJson.MAPPER.writeValueAsBytes(this);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise " + this + " to JSON", e);
-        }
+        return StrictJson.MAPPER.writeValueAsBytes(this);
     }
 
     /**

@@ -1,8 +1,5 @@
 package org.bowline.base.operation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +23,9 @@ import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps operations in a slice of the group's state, so that every host sees them and another node can continue them. It
@@ -89,7 +89,7 @@ public final class GroupRunStore<T> implements RunStore<T> {
     private RunHistory<T> decode(String subject, JsonNode json) {
         try {
             return Json.MAPPER.treeToValue(json, jsonType);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             LOG.error("Ignoring the unreadable operations on {} in the slice {}", subject, slice.name(), e);
             return new RunHistory<>("", List.of());
         }

@@ -1,10 +1,10 @@
 package org.bowline.base.operation;
 
-import com.fasterxml.jackson.databind.JavaType;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 
 /**
  * The recent operations on one subject, newest first.

@@ -3,6 +3,7 @@ package org.bowline.base.release;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.bowline.base.json.Json;
 import org.bowline.base.json.StrictJson;
 
 /**
@@ -90,7 +91,7 @@ public record Envelope(String payloadType, byte[] payload, List<Signature> signa
         if (!payloadType.equals(expectedType)) {
             throw new IOException("The envelope contains " + payloadType + ", expected " + expectedType);
         }
-        T document = StrictJson.MAPPER.readValue(payload, type);
+        T document = Json.checked(() -> StrictJson.MAPPER.readValue(payload, type));
         if (document == null) {
             throw new IOException("The envelope's payload is null");
         }

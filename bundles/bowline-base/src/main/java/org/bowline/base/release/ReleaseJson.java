@@ -1,9 +1,7 @@
 package org.bowline.base.release;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.io.CharConversionException;
-import java.io.IOException;
 import org.bowline.base.json.StrictJson;
+import tools.jackson.core.JacksonException;
 
 /** Reads and writes the JSON in releases, treating it as untrusted. */
 final class ReleaseJson {
@@ -21,19 +19,13 @@ final class ReleaseJson {
                 throw new ReleaseFormatException("is not a release: its JSON is null");
             }
             return value;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // A record's constructor throws an IllegalArgumentException for an invalid value.
             String reason = e.getCause() instanceof IllegalArgumentException invalid
                     ? String.valueOf(invalid.getMessage())
                     : e.getOriginalMessage();
             throw new ReleaseFormatException(
                     "is not a release: " + printable(reason.lines().findFirst().orElse("")));
-        } catch (ReleaseFormatException e) {
-            throw e;
-        } catch (CharConversionException e) { // Jackson detected the encoding as UTF-32
-            throw new ReleaseFormatException("is not a release: its JSON is not valid text");
-        } catch (IOException e) {
-            throw new IllegalStateException("unexpected I/O error while parsing a byte array", e);
         }
     }
 
@@ -49,10 +41,6 @@ final class ReleaseJson {
     }
 
     static byte[] write(Object value) {
-        try {
-            return StrictJson.MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise " + value + " to JSON", e);
-        }
+        return StrictJson.MAPPER.writeValueAsBytes(value);
     }
 }

@@ -1,6 +1,5 @@
 package org.bowline.base.rpc;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +16,7 @@ import org.bowline.api.transport.Channel;
 import org.bowline.api.transport.DeadlineInput;
 import org.bowline.base.channel.Frames;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 
 /**
  * The request protocol between agents. A channel carries one request, any number of streamed items, and then one result
@@ -198,7 +198,7 @@ public record Rpc(Peers peers, String protocol, Duration timeout, int maxRespons
     private static <T> T parse(byte[] json, Class<T> type) throws IOException {
         try (MemoryBudget budget = MemoryBudget.open("The peer's message")) {
             return Json.read(json, type, budget);
-        } catch (JsonProcessingException e) { // its message would quote untrusted input
+        } catch (MalformedJsonException e) { // its message would quote untrusted input
             throw new IOException("the peer's message cannot be parsed", e);
         } catch (RefusedException e) { // a client would mistake it for the handler's refusal
             throw new IOException(e.detail(), e);

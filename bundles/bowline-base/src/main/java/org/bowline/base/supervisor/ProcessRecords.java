@@ -1,6 +1,5 @@
 package org.bowline.base.supervisor;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.base.process.FileTree;
 import org.bowline.base.supervisor.ProcessSpec.HealthProbe;
 import org.bowline.base.supervisor.ProcessSpec.Stop;
@@ -69,7 +69,7 @@ final class ProcessRecords {
     /** Replaces a record atomically. No fsync is needed, because the process does not survive a reboot either. */
     void write(Path record, Object value) throws IOException {
         Path written = record.resolveSibling(record.getFileName() + ".new");
-        Json.MAPPER.writeValue(written.toFile(), value);
+        Files.write(written, Json.bytes(value));
         Files.move(written, record, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -83,10 +83,10 @@ final class ProcessRecords {
      */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
-            return Optional.of(Json.MAPPER.readValue(Files.readAllBytes(record), type));
+            return Optional.of(Json.decode(Files.readAllBytes(record), type));
         } catch (NoSuchFileException e) {
             return Optional.empty();
-        } catch (JsonProcessingException e) {
+        } catch (MalformedJsonException e) {
             LOG.info("Deleting {}, which was corrupted by an unclean shutdown", record);
             Files.delete(record);
             return Optional.empty();

@@ -3,7 +3,6 @@ package org.bowline.base.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -16,6 +15,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.base.yaml.YamlException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ManifestsTest {
     @AutoClose

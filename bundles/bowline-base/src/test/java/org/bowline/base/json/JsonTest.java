@@ -3,8 +3,6 @@ package org.bowline.base.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,6 +11,7 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class JsonTest {
     @AutoClose
@@ -32,16 +31,19 @@ class JsonTest {
     void doesNotRetainFieldNamesForLaterDocuments() throws IOException {
         byte[] json = Json.bytes(Map.of("n".repeat(40_000), 1));
 
-        assertThat(Json.tree(json, budget).fieldNames().next())
-                .isNotSameAs(Json.tree(json, budget).fieldNames().next());
-        assertThat(Json.read(json, JsonNode.class).fieldNames().next())
-                .isNotSameAs(Json.read(json, JsonNode.class).fieldNames().next());
+        assertThat(Json.tree(json, budget).propertyNames().iterator().next())
+                .isNotSameAs(Json.tree(json, budget).propertyNames().iterator().next());
+        assertThat(Json.read(json, JsonNode.class).propertyNames().iterator().next())
+                .isNotSameAs(Json.read(json, JsonNode.class)
+                        .propertyNames()
+                        .iterator()
+                        .next());
     }
 
     @Test
     void malformedInputIsNotReportedAsAnExhaustedBudget() {
         for (String text : List.of("", "{", "\0\0\0{")) {
-            assertThatThrownBy(() -> tree(text)).isInstanceOf(JsonProcessingException.class);
+            assertThatThrownBy(() -> tree(text)).isInstanceOf(MalformedJsonException.class);
         }
     }
 

@@ -1,7 +1,5 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +26,9 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
 import org.bowline.base.archive.TarReader;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.content.chunk.Digests;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The files in one image archive, and the limits for reading them. The limits count every use of a file, because
@@ -287,7 +287,7 @@ final class ArchiveFiles {
         reserveForParser(Math.min(JSON_COST * file.size(), MAX_JSON_COST));
         try (InputStream in = open(file)) {
             return new ImageJson(in);
-        } catch (JsonProcessingException e) {
+        } catch (MalformedJsonException e) {
             throw invalid("contains invalid or oversized JSON in " + shown(file));
         }
     }
@@ -334,10 +334,10 @@ final class ArchiveFiles {
     /** Parses the digest in a field of an image manifest. */
     Digest digest(JsonNode field) throws RefusedException {
         try {
-            return new Digest(field.asText());
+            return new Digest(field.asString(""));
         } catch (IllegalArgumentException e) {
-            throw invalid(
-                    "contains a digest that is not SHA-256: " + DisplayName.sanitise(field.asText(), Image.MAX_NAME));
+            throw invalid("contains a digest that is not SHA-256: "
+                    + DisplayName.sanitise(field.asString(""), Image.MAX_NAME));
         }
     }
 

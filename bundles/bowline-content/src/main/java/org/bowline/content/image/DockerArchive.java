@@ -1,6 +1,5 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Image;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the format written by {@code docker save} before Docker 25, which k3s and RKE2 also use for their images. These
@@ -26,14 +26,14 @@ record DockerArchive(ArchiveFiles files) {
     void read(String folder, Map<Digest, ImageParts> images) throws IOException {
         for (JsonNode entry : files.json(files.require(folder + LIST)).root()) {
             ImageParts image = new ImageParts();
-            entry.path("RepoTags").forEach(name -> image.names.add(Image.fullName(name.asText())));
+            entry.path("RepoTags").forEach(name -> image.names.add(Image.fullName(name.asString(""))));
             image.addTo(images, convert(folder, entry, image), files);
         }
     }
 
     /** Generates the image manifest and returns its digest. */
     private Digest convert(String folder, JsonNode entry, ImageParts image) throws IOException {
-        ArchiveFiles.File file = files.require(folder + entry.path("Config").asText());
+        ArchiveFiles.File file = files.require(folder + entry.path("Config").asString(""));
         JsonNode config = files.json(file).root();
         JsonNode plainDigests = config.at("/rootfs/diff_ids");
         JsonNode paths = entry.path("Layers");
@@ -43,7 +43,7 @@ record DockerArchive(ArchiveFiles files) {
         }
         List<String> layers = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
-            layers.add(layer(files.require(folder + paths.path(i).asText()), plainDigests.path(i), image));
+            layers.add(layer(files.require(folder + paths.path(i).asString("")), plainDigests.path(i), image));
         }
         image.addPlatform(config, files);
         String descriptor = add(OciLayout.CONFIG, digest(file), file, image);

@@ -1,10 +1,5 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +28,11 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Presents packaged Helm charts as the OCI artifacts that {@code helm push} would create. Every host must generate
@@ -79,8 +79,8 @@ public final class HelmCharts {
         String config;
         try {
             JsonNode metadata = metadata(chart);
-            name = metadata.path("name").asText().toLowerCase(Locale.ROOT) + ":"
-                    + metadata.path("version").asText().replace('+', '_');
+            name = metadata.path("name").asString("").toLowerCase(Locale.ROOT) + ":"
+                    + metadata.path("version").asString("").replace('+', '_');
             require(NAME.matcher(name).matches(), chart, "has no valid name and version in its Chart.yaml");
             config =
                     Json.MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(metadata);
@@ -160,7 +160,7 @@ public final class HelmCharts {
         String text = ((ScalarNode) node).getValue();
         return BOOLEANS.contains(path)
                 ? NODES.booleanNode(TRUE.contains(text.toLowerCase(Locale.ROOT)))
-                : NODES.textNode(text);
+                : NODES.stringNode(text);
     }
 
     private static void require(boolean condition, ArchiveFiles.File chart, String problem) throws RefusedException {

@@ -1,17 +1,21 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
+import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An image manifest, index or configuration, reduced to the fields that Bowline uses. Other fields are skipped without
@@ -59,16 +63,18 @@ final class ImageJson {
     private long annotationsOffset;
     private long annotationsLength;
 
-    /** @throws com.fasterxml.jackson.core.JsonProcessingException if the JSON is invalid or exceeds the budget */
+    /** @throws MalformedJsonException if the JSON is invalid or exceeds the budget */
     ImageJson(InputStream in) throws IOException {
         // A shared factory would keep the field names of all documents in its symbol table.
         JsonFactory factory = JsonFactory.builder()
                 .streamReadConstraints(CONSTRAINTS)
-                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .disable(JsonFactory.Feature.INTERN_PROPERTY_NAMES)
                 .disable(JsonFactory.Feature.CHARSET_DETECTION) // only UTF-8 has byte offsets
                 .build();
-        try (JsonParser parser = factory.createParser(in)) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), in)) {
             root = parser.nextToken() == null ? NODES.missingNode() : value(parser, true);
+        } catch (JacksonException e) {
+            throw Json.toChecked(e);
         }
     }
 
@@ -86,22 +92,23 @@ final class ImageJson {
         return annotationsLength;
     }
 
-    private JsonNode value(JsonParser parser, boolean isRoot) throws IOException {
+    private JsonNode value(JsonParser parser, boolean isRoot) {
         JsonToken token = parser.currentToken();
-        cost += NODE_COST + (token == JsonToken.VALUE_STRING ? parser.getText().length() : 0);
+        cost += NODE_COST
+                + (token == JsonToken.VALUE_STRING ? parser.getString().length() : 0);
         if (cost > MAX_COST) {
             throw new StreamConstraintsException("The JSON document has too many values");
         }
         return switch (token) {
             case START_OBJECT -> object(parser, isRoot);
             case START_ARRAY -> array(parser);
-            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_STRING -> NODES.stringNode(parser.getString());
             case VALUE_NUMBER_INT -> NODES.numberNode(parser.getLongValue());
             default -> NODES.nullNode();
         };
     }
 
-    private JsonNode array(JsonParser parser) throws IOException {
+    private JsonNode array(JsonParser parser) {
         ArrayNode array = NODES.arrayNode();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             array.add(value(parser, false));
@@ -109,9 +116,9 @@ final class ImageJson {
         return array;
     }
 
-    private JsonNode object(JsonParser parser, boolean isRoot) throws IOException {
+    private JsonNode object(JsonParser parser, boolean isRoot) {
         ObjectNode object = NODES.objectNode();
-        for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+        for (String field = parser.nextName(); field != null; field = parser.nextName()) {
             JsonToken token = parser.nextToken();
             if (isRoot && field.equals("annotations") && token == JsonToken.START_OBJECT) {
                 annotationsOffset = parser.currentTokenLocation().getByteOffset();

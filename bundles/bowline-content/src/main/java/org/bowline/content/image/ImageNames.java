@@ -1,12 +1,12 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Image;
+import tools.jackson.databind.JsonNode;
 
 /** Derives image names from the annotations in an {@code index.json}, which each tool writes differently. */
 final class ImageNames {
@@ -36,7 +36,7 @@ final class ImageNames {
             if (!attachment(descriptor).matches()) {
                 annotated(descriptor)
                         .ifPresent(name ->
-                                digests.put(name, descriptor.path("digest").asText()));
+                                digests.put(name, descriptor.path("digest").asString("")));
             }
         }
     }
@@ -52,7 +52,8 @@ final class ImageNames {
         }
         return annotated(descriptor).map(name -> {
             String repository = Image.repository(name.replaceFirst("@.*", ""));
-            String subject = descriptor.path("annotations").path(HAULER_SUBJECT).asText(digests.getOrDefault(name, ""));
+            String subject =
+                    descriptor.path("annotations").path(HAULER_SUBJECT).asString(digests.getOrDefault(name, ""));
             return subject.isEmpty() || attachment.group(1).equals("referrer")
                     ? repository
                     : repository + ":" + subject.replace(':', '-') + "." + attachment.group(1);
@@ -61,7 +62,7 @@ final class ImageNames {
 
     private static Matcher attachment(JsonNode descriptor) {
         return ATTACHMENT.matcher(
-                descriptor.path("annotations").path(HAULER_KIND).asText(""));
+                descriptor.path("annotations").path(HAULER_KIND).asString(""));
     }
 
     /**
@@ -72,8 +73,8 @@ final class ImageNames {
         JsonNode annotations = descriptor.path("annotations");
         String full = annotations
                 .path(zarf && annotations.has(ZARF) ? ZARF : CONTAINERD)
-                .asText("");
-        String reference = annotations.path(REFERENCE).asText("");
+                .asString("");
+        String reference = annotations.path(REFERENCE).asString("");
         if (full.isEmpty() && !reference.contains("/") && !reference.contains(":")) {
             return reference.isEmpty() ? Optional.empty() : Optional.of(defaultRepository + ":" + reference);
         }

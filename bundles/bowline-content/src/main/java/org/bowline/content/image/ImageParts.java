@@ -1,6 +1,5 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +16,7 @@ import org.bowline.api.content.Image;
 import org.bowline.api.content.Images;
 import org.bowline.content.chunk.Digests;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The names, platforms and blobs of one image, collected while reading an archive. Not thread-safe. */
 final class ImageParts {
@@ -74,10 +74,10 @@ final class ImageParts {
 
     /** Adds the platform from an image's configuration. Signatures have no platform, and attestations use "unknown". */
     void addPlatform(JsonNode config, ArchiveFiles files) throws RefusedException {
-        if (!config.path("architecture").asText("").isEmpty()
-                && !config.path("os").asText().equals("unknown")) {
+        if (!config.path("architecture").asString("").isEmpty()
+                && !config.path("os").asString("").equals("unknown")) {
             String platform = Stream.of("os", "architecture", "variant")
-                    .map(field -> config.path(field).asText(""))
+                    .map(field -> config.path(field).asString(""))
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining("/"));
             files.countNames(List.of(platform));

@@ -1,6 +1,5 @@
 package org.bowline.content.image;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Images;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads an archive in the OCI Image Layout (image-spec 1.1), as written by podman, skopeo, ctr and Docker 25 or later.
@@ -69,7 +69,7 @@ record OciLayout(ArchiveFiles files, String folder) {
         ImageParts image = manifest.has("manifests") ? index(manifest, depth) : image(manifest, file);
         String defaultType = manifest.has("manifests") ? INDEX : MANIFEST;
         String type =
-                manifest.path("mediaType").asText(descriptor.path("mediaType").asText(defaultType));
+                manifest.path("mediaType").asString(descriptor.path("mediaType").asString(defaultType));
         image.addManifest(files.digest(descriptor.path("digest")), file, mediaType(type, file), referrer(json, file));
         return image;
     }
@@ -85,11 +85,11 @@ record OciLayout(ArchiveFiles files, String folder) {
     private Optional<Images.Referrer> referrer(ImageJson json, ArchiveFiles.File file) throws IOException {
         JsonNode manifest = json.root();
         JsonNode subject = manifest.at("/subject/digest");
-        if (!subject.asText().startsWith(Digest.PREFIX)) {
+        if (!subject.asString("").startsWith(Digest.PREFIX)) {
             return Optional.empty();
         }
-        String own = manifest.path("artifactType").asText("");
-        String type = own.isEmpty() ? manifest.at("/config/mediaType").asText("") : own;
+        String own = manifest.path("artifactType").asString("");
+        String type = own.isEmpty() ? manifest.at("/config/mediaType").asString("") : own;
         return Optional.of(new Images.Referrer(
                 files.digest(subject),
                 type.isEmpty() ? type : mediaType(type, file),
@@ -125,7 +125,7 @@ record OciLayout(ArchiveFiles files, String folder) {
         ImageParts image = new ImageParts();
         ArchiveFiles.File configFile = blob(config);
         image.add(files.digest(config.path("digest")), configFile);
-        if (CONFIGS.contains(config.path("mediaType").asText())) {
+        if (CONFIGS.contains(config.path("mediaType").asString(""))) {
             image.addPlatform(files.json(configFile).root(), files);
         }
         for (JsonNode layer : manifest.path("layers")) {

@@ -3,7 +3,6 @@ package org.bowline.content.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import org.bowline.testkit.Fuzz;
 import org.bowline.testkit.TestImages;
 import org.bowline.testkit.TestTar;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests malformed archives, and small archives crafted to consume excessive memory or time. */
 class ImageArchiveFuzzTest {
@@ -66,7 +66,7 @@ class ImageArchiveFuzzTest {
         ObjectNode image = archive.image("amd64", LAYER);
         byte[][] valid = List.of(image, archive.index(image), archive.attachment("application/x.sig", image)).stream()
                 .map(descriptor -> archive.files()
-                        .get(TestImages.path(descriptor.path("digest").asText())))
+                        .get(TestImages.path(descriptor.path("digest").asString())))
                 .toArray(byte[][]::new);
 
         Fuzz.feed(

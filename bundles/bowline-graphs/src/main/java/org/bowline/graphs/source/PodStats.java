@@ -1,6 +1,5 @@
 package org.bowline.graphs.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.Map;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.json.Json;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a kubelet reports about one pod.
@@ -39,9 +39,9 @@ record PodStats(Instant time, long cpuNanos, double recentCores, long memoryByte
                 long nanoCores = cpu.path("usageNanoCores").asLong(-1);
                 long memory = pod.path("memory").path("workingSetBytes").asLong(-1);
                 if (cpuNanos >= 0 && memory >= 0) {
-                    Instant time = Instant.parse(cpu.path("time").asText());
+                    Instant time = Instant.parse(cpu.path("time").asString(""));
                     double cores = nanoCores < 0 ? Double.NaN : nanoCores / 1e9;
-                    pods.put(pod.path("podRef").path("uid").asText(), new PodStats(time, cpuNanos, cores, memory));
+                    pods.put(pod.path("podRef").path("uid").asString(""), new PodStats(time, cpuNanos, cores, memory));
                 }
             }
         } catch (DateTimeParseException e) {

@@ -74,7 +74,7 @@ public final class FeedServer implements ProtocolHandler {
         channel.readTimeout(HELLO_TIMEOUT);
         FeedFrame first =
                 FeedFrame.readHello(channel).orElseThrow(() -> new IOException("the follower did not send a hello"));
-        Hello hello = Json.MAPPER.readValue(first.payload(), Hello.class);
+        Hello hello = Json.decode(first.payload(), Hello.class);
         if (hello == null) {
             throw new IOException("the follower sent an empty hello");
         }

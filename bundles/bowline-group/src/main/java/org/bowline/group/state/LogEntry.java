@@ -1,7 +1,5 @@
 package org.bowline.group.state;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.bowline.api.identity.HostId;
 import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * One log entry: a list of changes that are applied atomically. On disk and on the wire, it is a single JSON object in
@@ -83,7 +83,7 @@ public record LogEntry(
      * @throws IOException if the entry is malformed or has an unsupported version
      */
     public static LogEntry of(byte[] bytes) throws IOException {
-        LogEntry entry = READER.readValue(bytes);
+        LogEntry entry = Json.checked(() -> READER.readValue(bytes));
         if (entry == null) {
             throw new IOException("the entry is null");
         }

@@ -2,15 +2,15 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.bowline.api.cluster.ClusterParameter;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class ClusterPageTest extends PageTest {
     private static final JsonNode PARAMETERS = new ObjectMapper()
@@ -61,8 +61,8 @@ class ClusterPageTest extends PageTest {
         browser.press("Create");
 
         browser.see("Forming", "etcd is waiting for edge-1.", "1 of 3 nodes running");
-        assertThat(agent.state.get("ordered").path("name").asText()).isEqualTo("plant");
-        assertThat(agent.state.get("ordered").path("driver").asText()).isEqualTo("programs");
+        assertThat(agent.state.get("ordered").path("name").asString()).isEqualTo("plant");
+        assertThat(agent.state.get("ordered").path("driver").asString()).isEqualTo("programs");
         assertThat(agent.state.get("ordered").path("nodes")).hasSize(4);
     }
 
@@ -144,7 +144,7 @@ class ClusterPageTest extends PageTest {
         browser.press("Confirm");
 
         browser.see("Scaling");
-        assertThat(agent.state.get("ordered").path("by").asText()).startsWith("mfrggzdf");
+        assertThat(agent.state.get("ordered").path("by").asString()).startsWith("mfrggzdf");
     }
 
     @Test
@@ -169,7 +169,7 @@ class ClusterPageTest extends PageTest {
         browser.press("Confirm");
 
         browser.see("Scaling");
-        assertThat(agent.state.get("ordered").at("/nodes/0/role").asText()).isEqualTo("worker");
+        assertThat(agent.state.get("ordered").at("/nodes/0/role").asString()).isEqualTo("worker");
     }
 
     @Test
@@ -235,7 +235,7 @@ class ClusterPageTest extends PageTest {
         browser.press("Create");
 
         browser.seeNo("More options");
-        assertThat(agent.state.get("ordered").findValuesAsText("role"))
+        assertThat(agent.state.get("ordered").findValuesAsString("role"))
                 .as("the host that is still syncing is included, and the unreachable one is not")
                 .containsExactly("control-plane", "control-plane", "control-plane", "worker");
     }
@@ -261,7 +261,7 @@ class ClusterPageTest extends PageTest {
     }
 
     private void reportAreas(String applications, String backups) {
-        ObjectNode status = agent.state.get("site-status").deepCopy();
+        ObjectNode status = agent.state.get("site-status").deepCopy().asObject();
         ArrayNode areas = status.putArray("areas");
         Map.of("applications", applications, "backups", backups)
                 .forEach((area, state) -> areas.addObject()
@@ -309,7 +309,7 @@ class ClusterPageTest extends PageTest {
         browser.press("Create");
 
         browser.see("Forming");
-        assertThat(agent.state.get("ordered").path("driver").asText()).isEqualTo("kubernetes");
+        assertThat(agent.state.get("ordered").path("driver").asString()).isEqualTo("kubernetes");
         assertThat(agent.state.get("ordered").path("parameters"))
                 .hasToString("{\"virtual-ip\":\"192.0.2.99\",\"range\":\"10.1.0.0/16\",\"verbose\":\"true\"}");
     }

@@ -2,9 +2,9 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class ConfigurationPageTest extends PageTest {
     private void open(String state) throws IOException {
@@ -35,7 +35,7 @@ class ConfigurationPageTest extends PageTest {
 
         browser.seeNo("Planned changes");
         browser.see("192.0.2.7");
-        assertThat(agent.state.get("config").at("/items/0/values/servers/1").asText())
+        assertThat(agent.state.get("config").at("/items/0/values/servers/1").asString())
                 .isEqualTo("192.0.2.7");
     }
 
@@ -98,7 +98,7 @@ class ConfigurationPageTest extends PageTest {
         browser.press("Change Time servers");
         browser.type("NTP servers", "192.0.2.7");
         browser.press("Review");
-        ObjectNode others = agent.state.get("config").deepCopy();
+        ObjectNode others = agent.state.get("config").deepCopy().asObject();
         ((ObjectNode) others.at("/items/0")).put("revision", 9);
         ((ObjectNode) others.at("/items/0/values")).putArray("servers").add("198.51.100.1");
         agent.state.put("config", others);
@@ -176,7 +176,7 @@ class ConfigurationPageTest extends PageTest {
     @Test
     void aViewerCannotChangeSettings() throws Exception {
         agent.state.set("config");
-        ObjectNode viewer = agent.state.get("session").deepCopy();
+        ObjectNode viewer = agent.state.get("session").deepCopy().asObject();
         agent.state.put("session", viewer.put("role", "viewer"));
 
         browser.open("/config");
@@ -190,7 +190,7 @@ class ConfigurationPageTest extends PageTest {
         browser.open("/");
         browser.see("berlin", "line=4");
 
-        ObjectNode setup = agent.state.get("setup").deepCopy();
+        ObjectNode setup = agent.state.get("setup").deepCopy().asObject();
         agent.state.put("setup", setup.put("banner", "Authorized staff only."));
         agent.state.set("signed-out");
         browser.open("/");

@@ -2,15 +2,15 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 class ContentPageTest extends PageTest {
     @TempDir
@@ -71,7 +71,7 @@ class ContentPageTest extends PageTest {
     @Test
     void aLongListIsPagedAndSearchable() throws Exception {
         agent.state.set("leader");
-        ObjectNode content = agent.state.get("content").deepCopy();
+        ObjectNode content = agent.state.get("content").deepCopy().asObject();
         ObjectNode first = (ObjectNode) content.at("/items/0");
         ArrayNode items = content.putArray("items");
         IntStream.range(0, 1000).forEach(i -> items.add(first.deepCopy().put("name", "maps/%03d".formatted(i))));
@@ -103,7 +103,7 @@ class ContentPageTest extends PageTest {
         browser.press("Confirm");
 
         browser.seeNo("huge.tar");
-        assertThat(agent.state.get("cancelled").asText()).isEqualTo("5999c104");
+        assertThat(agent.state.get("cancelled").asString()).isEqualTo("5999c104");
     }
 
     @Test
@@ -131,7 +131,7 @@ class ContentPageTest extends PageTest {
         browser.press("Cancel notes.txt");
 
         browser.seeNo("notes.txt");
-        assertThat(agent.state.get("cancelled").asText()).isEqualTo("u0");
+        assertThat(agent.state.get("cancelled").asString()).isEqualTo("u0");
     }
 
     @Test
@@ -159,7 +159,7 @@ class ContentPageTest extends PageTest {
         browser.see("stopped: select the file again");
         browser.press("Cancel notes.txt");
         browser.seeNo("notes.txt");
-        assertThat(agent.state.get("cancelled").asText()).isEqualTo("u0");
+        assertThat(agent.state.get("cancelled").asString()).isEqualTo("u0");
     }
 
     /** Leaves a failed, partial upload in the list. */
@@ -210,7 +210,7 @@ class ContentPageTest extends PageTest {
     @Test
     void aPartiallySyncedItemCannotBeDownloaded() throws Exception {
         agent.state.set("leader");
-        ObjectNode sync = agent.state.get("sync").deepCopy();
+        ObjectNode sync = agent.state.get("sync").deepCopy().asObject();
         ((ObjectNode) sync.at("/items/0"))
                 .put("state", "not-synced")
                 .put("percent", 40)
@@ -255,7 +255,7 @@ class ContentPageTest extends PageTest {
     @Test
     void aFolderIsRemovedFromTheMenuOfAnyOfItsFiles() throws Exception {
         agent.state.set("leader");
-        ObjectNode content = agent.state.get("content").deepCopy();
+        ObjectNode content = agent.state.get("content").deepCopy().asObject();
         ObjectNode first = (ObjectNode) content.at("/items/0");
         ArrayNode items = content.putArray("items");
         for (String name : List.of("maps & more/north/1", "maps & more/south/1", "maps & more.txt")) {

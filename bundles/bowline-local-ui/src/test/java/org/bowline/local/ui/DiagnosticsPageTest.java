@@ -2,8 +2,8 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class DiagnosticsPageTest extends PageTest {
     @Test
@@ -35,9 +35,9 @@ class DiagnosticsPageTest extends PageTest {
     @Test
     void checkAllCoversMoreHostsThanItsConcurrencyLimit() throws Exception {
         agent.state.set("leader");
-        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        ObjectNode hosts = agent.state.get("hosts").deepCopy().asObject();
         for (int i = 5; i <= 9; i++) {
-            ObjectNode host = hosts.at("/items/1").deepCopy();
+            ObjectNode host = hosts.at("/items/1").deepCopy().asObject();
             hosts.withArray("items").add(host.put("id", "edge-" + i).put("name", "edge-" + i));
         }
         agent.state.put("hosts", hosts);

@@ -3,10 +3,10 @@ package org.bowline.local.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests extensions on an open page. The extensions are plain JavaScript with no build step, as in a plug-in. */
 class ExtensionsTest extends PageTest {
@@ -92,7 +92,7 @@ class ExtensionsTest extends PageTest {
     @Test
     void aModuleProvidesTitlesForItsAuditedActions() throws Exception {
         agent.state.set("activity");
-        ObjectNode audit = agent.state.get("audit").deepCopy();
+        ObjectNode audit = agent.state.get("audit").deepCopy().asObject();
         audit.findParents("action").forEach(event -> ((ObjectNode) event).put("action", "hello.say"));
         agent.state.put("audit", audit);
         browser.open("/activity").see("hello.say");
@@ -188,7 +188,7 @@ class ExtensionsTest extends PageTest {
         installHello(script.formatted("programs", "Details of"));
 
         browser.see("Details of "
-                + agent.state.get("cluster").at("/cluster/nodes/0/host").asText());
+                + agent.state.get("cluster").at("/cluster/nodes/0/host").asString());
         assertThat(browser.text()).doesNotContain("https://192.0.2.10:2379", "Foreign");
     }
 }

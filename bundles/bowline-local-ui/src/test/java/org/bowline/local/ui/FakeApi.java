@@ -1,10 +1,5 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -16,6 +11,11 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.bowline.base.archive.TarReader;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves {@code /api/v1/*} from a {@link FakeState}. Write requests advance it to the next state. */
 final class FakeApi extends HttpServlet {
@@ -42,7 +42,7 @@ final class FakeApi extends HttpServlet {
             return;
         }
         state.waitWhile("slow", call);
-        if (path.equals(state.get("away").asText(""))) {
+        if (path.equals(state.get("away").asString(""))) {
             problem(response, "being-updated");
             return;
         }
@@ -76,7 +76,7 @@ final class FakeApi extends HttpServlet {
         }
         String confirmed = request.getParameter("plan");
         if (confirmed != null
-                && !confirmed.equals(plan(call, request).path("fingerprint").asText())) {
+                && !confirmed.equals(plan(call, request).path("fingerprint").asString())) {
             respond(
                     response,
                     412,
@@ -106,7 +106,7 @@ final class FakeApi extends HttpServlet {
     /** Whether this is a write request that lacks the session's CSRF token. */
     private boolean failsCsrfCheck(String call, HttpServletRequest request) {
         boolean open = call.matches("(GET|HEAD) .*|POST /(session|setup)");
-        String csrf = state.get("session").path("csrf").asText("");
+        String csrf = state.get("session").path("csrf").asString("");
         return !open && !csrf.equals(request.getHeader("X-Bowline-Csrf"));
     }
 
@@ -132,11 +132,11 @@ final class FakeApi extends HttpServlet {
             throws IOException {
         if (call.startsWith("DELETE /content/")) {
             String digest = path.substring("/content/".length());
-            drop("content", item -> item.path("digest").asText().equals(digest));
-            drop("sync", item -> item.path("digest").asText().equals(digest));
+            drop("content", item -> item.path("digest").asString().equals(digest));
+            drop("sync", item -> item.path("digest").asString().equals(digest));
             response.setStatus(204);
         } else if (call.equals("DELETE /content")) {
-            drop("content", item -> item.path("name").asText().startsWith(request.getParameter("folder")));
+            drop("content", item -> item.path("name").asString().startsWith(request.getParameter("folder")));
             response.setStatus(204);
         } else if (call.startsWith("DELETE /hosts/")) {
             advance(response, request.getParameter("forget") == null ? "leader-alone" : "forgotten");
@@ -149,7 +149,7 @@ final class FakeApi extends HttpServlet {
             state.put("aside", json.createObjectNode().set("items", json.createArrayNode()));
             response.setStatus(204);
         } else if (call.equals("GET /group/aside")) {
-            if (state.get("session").path("role").asText().equals("admin")) {
+            if (state.get("session").path("role").asString().equals("admin")) {
                 respond(response, 200, state.get("aside"));
             } else {
                 problem(response, "forbidden");
@@ -163,8 +163,8 @@ final class FakeApi extends HttpServlet {
 
     /** Switches all connections to the preferred transport, as a real agent does. */
     private void prefer(JsonNode body, HttpServletResponse response) throws IOException {
-        String preferred = body.path("preferred").asText();
-        ObjectNode now = state.get("link/transport").deepCopy();
+        String preferred = body.path("preferred").asString();
+        ObjectNode now = state.get("link/transport").deepCopy().asObject();
         now.put("preferred", preferred);
         for (JsonNode host : now.path("hosts")) {
             ((ObjectNode) host).putArray("transports").add(preferred);
@@ -181,7 +181,7 @@ final class FakeApi extends HttpServlet {
     private void setup(JsonNode body, HttpServletResponse response) throws IOException {
         if (!state.get("setup").path("needed").asBoolean()) {
             problem(response, "setup-done");
-        } else if (body.path("code").asText().equals("WRONG")) {
+        } else if (body.path("code").asString().equals("WRONG")) {
             problem(response, "setup-code-wrong");
         } else {
             advance(response, "set-up");
@@ -189,7 +189,7 @@ final class FakeApi extends HttpServlet {
     }
 
     private void signIn(JsonNode body, HttpServletResponse response) throws IOException {
-        if (body.path("password").asText().equals(GOOD_PASSWORD)) {
+        if (body.path("password").asString().equals(GOOD_PASSWORD)) {
             state.set("signed-in");
             respond(response, 200, state.get("session"));
         } else {
@@ -218,7 +218,7 @@ final class FakeApi extends HttpServlet {
     }
 
     private static String token(JsonNode body) {
-        return new String(Base64.getMimeDecoder().decode(body.path("token").asText()));
+        return new String(Base64.getMimeDecoder().decode(body.path("token").asString()));
     }
 
     private void preview(JsonNode body, HttpServletResponse response) throws IOException {
@@ -256,7 +256,7 @@ final class FakeApi extends HttpServlet {
         String id = call.substring(call.lastIndexOf('/') + 1);
         Upload upload = uploads.get(id);
         if (request.getMethod().equals("DELETE")
-                && state.get("other-upload").path("id").asText().equals(id)) {
+                && state.get("other-upload").path("id").asString().equals(id)) {
             state.put("other-upload", "");
             cancel(id, response);
             return;
@@ -281,7 +281,7 @@ final class FakeApi extends HttpServlet {
                 list(upload);
             }
         }
-        String next = state.get("verifying").asText("");
+        String next = state.get("verifying").asString("");
         if (upload.offset() == upload.length() && !next.isEmpty()) {
             if (!next.equals("still")) {
                 state.set(next);
@@ -305,14 +305,14 @@ final class FakeApi extends HttpServlet {
             uploads.put("u" + uploads.size(), upload);
             list(upload);
         }
-        ObjectNode unpacked = state.get("content").deepCopy();
+        ObjectNode unpacked = state.get("content").deepCopy().asObject();
         unpacked.putArray("noSpaceOn");
         respond(response, 201, unpacked);
     }
 
     /** Cancels an upload, or fails once with the problem code in {@code cannot-cancel}. */
     private void cancel(String id, HttpServletResponse response) throws IOException {
-        String refusal = state.get("cannot-cancel").asText("");
+        String refusal = state.get("cannot-cancel").asString("");
         if (!refusal.isEmpty()) {
             state.put("cannot-cancel", "");
             problem(response, refusal);
@@ -329,7 +329,7 @@ final class FakeApi extends HttpServlet {
 
     private void list(Upload upload) {
         String digest = newestDigest();
-        ObjectNode items = state.get("content").deepCopy();
+        ObjectNode items = state.get("content").deepCopy().asObject();
         ((ArrayNode) items.path("items"))
                 .addObject()
                 .put("addedBy", "admin")
@@ -340,11 +340,11 @@ final class FakeApi extends HttpServlet {
                 .put("kind", upload.name().endsWith(".release") ? "agent" : "file")
                 .put("addedAt", "2026-11-24T17:00:00Z")
                 .putArray("images");
-        ObjectNode sync = state.get("sync").deepCopy();
+        ObjectNode sync = state.get("sync").deepCopy().asObject();
         for (JsonNode host : state.get("hosts").path("items")) {
             ((ArrayNode) sync.path("items"))
                     .addObject()
-                    .put("host", host.path("id").asText())
+                    .put("host", host.path("id").asString())
                     .put("digest", digest)
                     .put("state", "synced")
                     .put("percent", 100);
@@ -354,7 +354,7 @@ final class FakeApi extends HttpServlet {
     }
 
     private void drop(String subject, Predicate<JsonNode> which) {
-        ObjectNode items = state.get(subject).deepCopy();
+        ObjectNode items = state.get(subject).deepCopy().asObject();
         items.withArray("items").removeIf(which);
         state.put(subject, items);
     }

@@ -1,9 +1,9 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import tools.jackson.databind.JsonNode;
 
 /** Serves {@code /api/v1/cluster}. A write request advances the state, and its body is recorded. */
 record FakeClusterApi(FakeState state) {

@@ -1,14 +1,14 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves {@code /api/v1/config}, and applies changes to the fake state. */
 record FakeConfig(FakeState state) {
@@ -32,8 +32,8 @@ record FakeConfig(FakeState state) {
         } else {
             JsonNode line = line(call.split("/")[3]);
             ObjectNode before = JsonNodeFactory.instance.objectNode();
-            line.path("fields").forEach(field -> before.set(field.path("field").asText(), field.path("from")));
-            ObjectNode setting = setting(line.path("pid").asText());
+            line.path("fields").forEach(field -> before.set(field.path("field").asString(), field.path("from")));
+            ObjectNode setting = setting(line.path("pid").asString());
             if (dryRun) {
                 api.respond(response, 200, plan(setting, before));
             } else {
@@ -44,7 +44,7 @@ record FakeConfig(FakeState state) {
     }
 
     private ObjectNode setting(String pid) {
-        return find(state.get("config"), "pid", pid).deepCopy();
+        return find(state.get("config"), "pid", pid).deepCopy().asObject();
     }
 
     private JsonNode line(String id) {
@@ -53,7 +53,7 @@ record FakeConfig(FakeState state) {
 
     private static JsonNode find(JsonNode items, String key, String value) {
         for (JsonNode item : items.path("items")) {
-            if (item.path(key).asText().equals(value)) {
+            if (item.path(key).asString().equals(value)) {
                 return item;
             }
         }
@@ -66,12 +66,12 @@ record FakeConfig(FakeState state) {
         ArrayNode changes = plan.putArray("changes");
         for (JsonNode field : journalEntry(setting, values).path("fields")) {
             changes.addObject()
-                    .put("subject", field.path("name").asText())
+                    .put("subject", field.path("name").asString())
                     .put("what", field.path("from") + " -> " + field.path("to"));
         }
         changes.addObject()
                 .put("section", "Affected hosts")
-                .put("what", String.join(", ", setting.path("hosts").findValuesAsText("name")));
+                .put("what", String.join(", ", setting.path("hosts").findValuesAsString("name")));
         return plan;
     }
 
@@ -82,7 +82,7 @@ record FakeConfig(FakeState state) {
             JsonNode before = setting.path("values").path(value.getKey());
             if (!before.equals(value.getValue())) {
                 String name =
-                        find(items(setting), "id", value.getKey()).path("name").asText();
+                        find(items(setting), "id", value.getKey()).path("name").asString();
                 fields.addObject()
                         .put("field", value.getKey())
                         .put("name", name)
@@ -100,7 +100,7 @@ record FakeConfig(FakeState state) {
     private void change(ObjectNode setting, JsonNode values, String match, FakeApi api, HttpServletResponse response)
             throws IOException {
         if (!match.equals("\"" + setting.path("revision").asInt() + "\"")) {
-            ObjectNode stale = state.get("config-stale").deepCopy();
+            ObjectNode stale = state.get("config-stale").deepCopy().asObject();
             stale.set("current", setting);
             stale.set("wanted", values);
             api.respond(response, 412, stale);
@@ -113,7 +113,7 @@ record FakeConfig(FakeState state) {
     /** Applies the values and adds a journal entry. */
     private void put(ObjectNode setting, JsonNode values) {
         ObjectNode line = journalEntry(setting, values);
-        ObjectNode journal = state.get(JOURNAL).deepCopy();
+        ObjectNode journal = state.get(JOURNAL).deepCopy().asObject();
         ArrayNode lines = (ArrayNode) journal.path("items");
         line.put("id", String.valueOf(100 + lines.size()))
                 .put("hostName", "edge-1")
@@ -126,7 +126,7 @@ record FakeConfig(FakeState state) {
         state.put(JOURNAL, journal);
         ((ObjectNode) setting.path("values")).setAll((ObjectNode) values);
         setting.put("revision", setting.path("revision").asInt() + 1);
-        ObjectNode config = state.get("config").deepCopy();
+        ObjectNode config = state.get("config").deepCopy().asObject();
         ArrayNode all = (ArrayNode) config.path("items");
         for (int at = 0; at < all.size(); at++) {
             if (all.get(at).path("pid").equals(setting.path("pid"))) {

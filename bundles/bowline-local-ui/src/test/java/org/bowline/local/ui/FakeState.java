@@ -1,11 +1,5 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +12,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The fake agent's responses, by subject. Each named state overrides some of these responses. The states are defined in
@@ -82,7 +81,7 @@ final class FakeState {
             throw new IllegalArgumentException("no state " + name);
         }
         if (state.has("base")) {
-            set(state.path("base").textValue());
+            set(state.path("base").stringValue());
         }
         state.properties().forEach(entry -> put(entry.getKey(), entry.getValue()));
     }
@@ -93,13 +92,13 @@ final class FakeState {
 
     /** Sets a flag that controls the fake agent's behaviour. An empty string clears it. */
     void put(String subject, String text) {
-        put(subject, TextNode.valueOf(text));
+        put(subject, StringNode.valueOf(text));
     }
 
     /** Blocks for as long as the subject has this value. */
     synchronized void waitWhile(String subject, String text) {
         try {
-            while (get(subject).asText("").equals(text)) {
+            while (get(subject).asString("").equals(text)) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -157,18 +156,18 @@ final class FakeState {
         List<String> synced = get("sync")
                 .path("items")
                 .valueStream()
-                .filter(row -> row.path("host").asText().equals(parameter.apply("missingOn", ""))
-                        && row.path("state").asText().equals("synced"))
-                .map(row -> row.path("digest").asText())
+                .filter(row -> row.path("host").asString().equals(parameter.apply("missingOn", ""))
+                        && row.path("state").asString().equals("synced"))
+                .map(row -> row.path("digest").asString())
                 .toList();
         String search = parameter.apply("search", "").toLowerCase(Locale.ROOT);
         List<JsonNode> items = get("content")
                 .path("items")
                 .valueStream()
-                .filter(item -> item.path("name").asText().contains(search)
-                        || item.path("digest").asText().equals(search))
-                .filter(item -> item.path("name").asText().startsWith(parameter.apply("folder", "")))
-                .filter(item -> !synced.contains(item.path("digest").asText()))
+                .filter(item -> item.path("name").asString().contains(search)
+                        || item.path("digest").asString().equals(search))
+                .filter(item -> item.path("name").asString().startsWith(parameter.apply("folder", "")))
+                .filter(item -> !synced.contains(item.path("digest").asString()))
                 .toList();
         ObjectNode page = json.createObjectNode()
                 .put("total", items.size())
@@ -190,11 +189,11 @@ final class FakeState {
         if (!subject.equals("sync")) {
             return value;
         }
-        ObjectNode brief = value.deepCopy();
+        ObjectNode brief = value.deepCopy().asObject();
         ArrayNode rows = brief.withArray("items");
-        rows.findValuesAsText("host").stream().distinct().forEach(brief.putArray("hosts")::add);
-        rows.findValuesAsText("digest").stream().distinct().forEach(brief.putArray("digests")::add);
-        rows.removeIf(row -> row.path("state").asText().equals("synced"));
+        rows.findValuesAsString("host").stream().distinct().forEach(brief.putArray("hosts")::add);
+        rows.findValuesAsString("digest").stream().distinct().forEach(brief.putArray("digests")::add);
+        rows.removeIf(row -> row.path("state").asString().equals("synced"));
         return brief;
     }
 
@@ -220,10 +219,6 @@ final class FakeState {
     }
 
     private String event(String name, JsonNode data) {
-        try {
-            return "event: " + name + "\ndata: " + json.writeValueAsString(data) + "\n\n";
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return "event: " + name + "\ndata: " + json.writeValueAsString(data) + "\n\n";
     }
 }

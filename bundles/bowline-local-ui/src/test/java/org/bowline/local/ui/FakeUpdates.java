@@ -1,10 +1,10 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves {@code /api/v1/updates} and {@code /api/v1/hosts/<id>/bundles}. Write requests change the state. */
 record FakeUpdates(FakeState state) {
@@ -15,7 +15,7 @@ record FakeUpdates(FakeState state) {
             case "GET /updates" -> view(api, response);
             case "POST /updates" -> {
                 JsonNode body = api.body(request);
-                if (!body.path("release").asText().startsWith("sha256:")) {
+                if (!body.path("release").asString().startsWith("sha256:")) {
                     api.problem(response, "not-found");
                 } else if (dryRun) {
                     api.respond(response, 200, state.get("update-plans").path("out"));
@@ -55,8 +55,8 @@ record FakeUpdates(FakeState state) {
 
     private void freeze(JsonNode body, FakeApi api, HttpServletResponse response) {
         api.advance(response, "frozen");
-        ObjectNode now = state.get("updates").deepCopy();
-        now.withObjectProperty("frozen").put("reason", body.path("reason").asText());
+        ObjectNode now = state.get("updates").deepCopy().asObject();
+        now.withObjectProperty("frozen").put("reason", body.path("reason").asString());
         state.put("updates", now);
     }
 

@@ -3,9 +3,9 @@ package org.bowline.local.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the rows of the host table and the three-dot menu beside each IP address. */
 class HostMenuTest extends PageTest {
@@ -53,7 +53,7 @@ class HostMenuTest extends PageTest {
         browser.press("Actions for edge-2");
         browser.press("Unlink");
         browser.see("Becomes standalone");
-        ObjectNode plans = agent.state.get("plans").deepCopy();
+        ObjectNode plans = agent.state.get("plans").deepCopy().asObject();
         plans.withObject("/unlink")
                 .put("fingerprint", "new")
                 .withArray("changes")

@@ -2,8 +2,8 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the pages for a lost leader, a takeover, and set-aside changes. */
 class LeaderLostTest extends PageTest {
@@ -88,7 +88,7 @@ class LeaderLostTest extends PageTest {
     @Test
     void aLeaderWithoutQuorumExplainsWhyItHasNoToken() throws Exception {
         agent.state.set("leader");
-        ObjectNode link = agent.state.get("link").deepCopy();
+        ObjectNode link = agent.state.get("link").deepCopy().asObject();
         agent.state.put("link", link.put("leaderLostSeconds", 42));
 
         browser.open("/hosts");
@@ -135,9 +135,9 @@ class LeaderLostTest extends PageTest {
     @Test
     void anIsolatedControlPlaneNodeListsTheUnreachableNodes() throws Exception {
         agent.state.set("leader-gone");
-        ObjectNode link = agent.state.get("link").deepCopy();
+        ObjectNode link = agent.state.get("link").deepCopy().asObject();
         agent.state.put("link", link.put("follower", false));
-        ObjectNode leader = agent.state.get("leader").deepCopy();
+        ObjectNode leader = agent.state.get("leader").deepCopy().asObject();
         leader.put("leading", true)
                 .putObject("cannotStart")
                 .put("code", "majority-lost")

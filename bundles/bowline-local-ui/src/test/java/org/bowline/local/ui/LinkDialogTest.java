@@ -3,11 +3,11 @@ package org.bowline.local.ui;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class LinkDialogTest extends PageTest {
     @BeforeEach
@@ -102,7 +102,7 @@ class LinkDialogTest extends PageTest {
         agent.state.set("link-failed");
         browser.see("Nothing was changed on either host.");
 
-        ObjectNode link = agent.state.get("link").deepCopy();
+        ObjectNode link = agent.state.get("link").deepCopy().asObject();
         ((ObjectNode) link.at("/operations/0/steps/2")).put("status", "failed");
         agent.state.put("link", link);
 
@@ -117,7 +117,7 @@ class LinkDialogTest extends PageTest {
         browser.press("Confirm");
         browser.see("Linking continues");
 
-        ObjectNode link = agent.state.get("link").deepCopy();
+        ObjectNode link = agent.state.get("link").deepCopy().asObject();
         ((ObjectNode) link.at("/operations/0")).put("status", "failed");
         ((ObjectNode) link.at("/last")).put("id", "op2");
         agent.state.put("link", link);

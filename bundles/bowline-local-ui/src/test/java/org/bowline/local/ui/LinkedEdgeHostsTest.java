@@ -2,9 +2,9 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class LinkedEdgeHostsTest extends PageTest {
     @Test
@@ -39,8 +39,8 @@ class LinkedEdgeHostsTest extends PageTest {
     @Test
     void copyFetchesAFreshTokenShortlyBeforeExpiry() throws Exception {
         agent.state.set("leader-alone");
-        ObjectNode late = agent.state.get("leader").deepCopy();
-        ObjectNode fresh = late.get("token").deepCopy();
+        ObjectNode late = agent.state.get("leader").deepCopy().asObject();
+        ObjectNode fresh = late.get("token").deepCopy().asObject();
         ((ObjectNode) late.get("token")).put("leftSeconds", 29);
         agent.state.put("leader", late);
         agent.state.put("leader/token", fresh.put("text", "the-fresh-one"));
@@ -81,7 +81,7 @@ class LinkedEdgeHostsTest extends PageTest {
         agent.state.set("disabled");
         JsonNode reason = agent.state.get("leader").path("cannotStart");
         agent.state.set("leader");
-        ObjectNode leader = agent.state.get("leader").deepCopy();
+        ObjectNode leader = agent.state.get("leader").deepCopy().asObject();
         agent.state.put("leader", leader.putNull("token").set("cannotStart", reason));
 
         browser.open("/hosts");

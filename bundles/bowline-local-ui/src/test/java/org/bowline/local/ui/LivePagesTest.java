@@ -4,11 +4,11 @@ import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class LivePagesTest extends PageTest {
     @Test
@@ -56,7 +56,7 @@ class LivePagesTest extends PageTest {
         browser.hide(true);
         browser.seeStreams(0);
 
-        ObjectNode session = agent.state.get("session").deepCopy();
+        ObjectNode session = agent.state.get("session").deepCopy().asObject();
         agent.state.put("session", session.put("user", "benedict"));
         browser.hide(false);
 
@@ -72,7 +72,7 @@ class LivePagesTest extends PageTest {
         browser.type("Token", "hello, world");
 
         await().untilAsserted(
-                        () -> assertThat(agent.state.get("attended").asText()).isEqualTo("yes"));
+                        () -> assertThat(agent.state.get("attended").asString()).isEqualTo("yes"));
     }
 
     @Test

@@ -2,10 +2,10 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class OverviewTest extends PageTest {
     @Test
@@ -50,7 +50,7 @@ class OverviewTest extends PageTest {
         assertThat(browser.text()).doesNotContain("Since your last visit");
         browser.open("/404.html"); // a page that does not run the Local UI's script
 
-        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        ObjectNode hosts = agent.state.get("hosts").deepCopy().asObject();
         ((ObjectNode) hosts.path("items").get(1)).put("id", "fifth").put("name", "edge-5");
         agent.state.put("hosts", hosts);
         browser.open("/");
@@ -59,7 +59,7 @@ class OverviewTest extends PageTest {
     }
 
     private void reportAreas(String state, String label) {
-        ObjectNode status = agent.state.get("site-status").deepCopy();
+        ObjectNode status = agent.state.get("site-status").deepCopy().asObject();
         status.put("state", state)
                 .withArrayProperty("areas")
                 .removeAll()
@@ -73,7 +73,7 @@ class OverviewTest extends PageTest {
     }
 
     private void makeAllHostsHealthy() {
-        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        ObjectNode hosts = agent.state.get("hosts").deepCopy().asObject();
         hosts.path("items").forEach(host -> ((ObjectNode) host.path("health")).put("state", "healthy"));
         agent.state.put("hosts", hosts);
     }
@@ -98,7 +98,7 @@ class OverviewTest extends PageTest {
         agent.state.set("follower");
         browser.open("/").see("No action is needed");
 
-        ObjectNode status = agent.state.get("site-status").deepCopy();
+        ObjectNode status = agent.state.get("site-status").deepCopy().asObject();
         for (String name : List.of("shop", "wiki")) {
             status.withArrayProperty("incidents")
                     .addObject()
@@ -125,7 +125,7 @@ class OverviewTest extends PageTest {
     @Test
     void resourcesAreShownUnlessTheyAreMissingOrStale() throws Exception {
         agent.state.set("leader");
-        ObjectNode hosts = agent.state.get("hosts").deepCopy();
+        ObjectNode hosts = agent.state.get("hosts").deepCopy().asObject();
         for (int index : new int[] {0, 3}) {
             ((ObjectNode) hosts.path("items").get(index))
                     .putObject("resources")
@@ -150,7 +150,7 @@ class OverviewTest extends PageTest {
     @Test
     void aLeaderWithoutGroupUsersOffersToAddAGroupAdmin() throws Exception {
         agent.state.set("leader");
-        ObjectNode users = agent.state.get("hosts").deepCopy();
+        ObjectNode users = agent.state.get("hosts").deepCopy().asObject();
         users.putArray("items").addObject().put("name", "admin").put("scope", "host");
         agent.state.put("users", users);
         browser.open("/");

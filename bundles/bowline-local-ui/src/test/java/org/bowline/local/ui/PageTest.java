@@ -1,10 +1,10 @@
 package org.bowline.local.ui;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Gives each test its own browser and fake agent. The tests share no state, so they run in parallel. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -26,7 +26,7 @@ abstract class PageTest {
 
     /** Changes the signed-in user's role. Call this after setting the state. */
     void signInAs(String role) {
-        ObjectNode session = agent.state.get("session").deepCopy();
+        ObjectNode session = agent.state.get("session").deepCopy().asObject();
         agent.state.put("session", session.put("role", role));
     }
 }

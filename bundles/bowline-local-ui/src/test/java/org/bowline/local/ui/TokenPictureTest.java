@@ -2,8 +2,8 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class TokenPictureTest extends PageTest {
     @Test
@@ -12,7 +12,7 @@ class TokenPictureTest extends PageTest {
         browser.open("/hosts");
         browser.see("works once");
         String first = browser.attribute("img.qr", "src");
-        ObjectNode leader = agent.state.get("leader").deepCopy();
+        ObjectNode leader = agent.state.get("leader").deepCopy().asObject();
         ((ObjectNode) leader.path("token")).put("text", "the next one").put("expiresAt", "2026-11-24T18:00:00Z");
 
         agent.state.put("leader", leader);

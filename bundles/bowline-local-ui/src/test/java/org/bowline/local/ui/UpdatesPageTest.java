@@ -2,13 +2,13 @@ package org.bowline.local.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.htmlunit.html.HtmlElement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 class UpdatesPageTest extends PageTest {
     @TempDir
@@ -21,7 +21,7 @@ class UpdatesPageTest extends PageTest {
 
     /** Modifies the update status that the agent reports. */
     private void change(Consumer<ObjectNode> modification) {
-        ObjectNode updates = agent.state.get("updates").deepCopy();
+        ObjectNode updates = agent.state.get("updates").deepCopy().asObject();
         modification.accept(updates);
         agent.state.put("updates", updates);
     }
@@ -42,7 +42,7 @@ class UpdatesPageTest extends PageTest {
     void pointsToTheSettingThatExcludesAllPublishers() throws Exception {
         agent.state.set("updates-follower");
         change(updates -> updates.putArray("publishers"));
-        ObjectNode config = agent.state.get("config").deepCopy();
+        ObjectNode config = agent.state.get("config").deepCopy().asObject();
         ObjectNode setting = config.withArrayProperty("items").addObject();
         setting.put("pid", "bowline.publishers")
                 .putObject("values")

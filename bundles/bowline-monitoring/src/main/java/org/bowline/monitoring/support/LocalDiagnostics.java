@@ -1,7 +1,5 @@
 package org.bowline.monitoring.support;
 
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -34,6 +32,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * Serves requests for this host's log and state, with secrets masked. This component stays available even if the
@@ -67,8 +66,7 @@ public final class LocalDiagnostics implements ProtocolHandler {
 
     /** Initialised lazily, when the first support bundle is created, rather than at startup. */
     private static final class PrettyJson {
-        static final ObjectWriter WRITER =
-                Json.MAPPER.copy().registerModule(new Jdk8Module()).writerWithDefaultPrettyPrinter();
+        static final ObjectWriter WRITER = Json.MAPPER.rebuild().build().writerWithDefaultPrettyPrinter();
     }
 
     private record SettingState(String pid, Map<String, List<String>> values, List<Setting.HostStatus> notApplied) {

@@ -3,7 +3,6 @@ package org.bowline.monitoring.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.bowline.spi.rest.Exchange;
 import org.bowline.testkit.TestServices;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class HealthCheckRoutesTest {
     private final HealthChecks checks = new HealthChecks();
@@ -54,7 +54,7 @@ class HealthCheckRoutesTest {
 
         assertThat(all.status()).isEqualTo(503);
         assertThat(all.body().path("healthy")).hasToString("false");
-        assertThat(all.body().findValuesAsText("name")).containsExactly("disk", "ups");
+        assertThat(all.body().findValuesAsString("name")).containsExactly("disk", "ups");
         assertThat(get(Optional.of("-ups")).status()).isEqualTo(200);
     }
 

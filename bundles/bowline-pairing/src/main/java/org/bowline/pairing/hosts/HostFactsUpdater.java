@@ -1,6 +1,5 @@
 package org.bowline.pairing.hosts;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -26,6 +25,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.peers.PresenceReport;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.base.net.NetworkCards;
 import org.bowline.pairing.state.LinkRules;
 import org.bowline.pairing.state.MovedHost;
@@ -126,7 +126,7 @@ public final class HostFactsUpdater {
 
     private void describe(Member member, byte[] reported) {
         try {
-            HostFacts facts = Json.MAPPER.readValue(reported, HostFacts.class);
+            HostFacts facts = Json.decode(reported, HostFacts.class);
             boolean valid = LinkRules.isValid(facts) && !facts.endpoints().isEmpty();
             if (valid && !facts.equals(member.facts())) {
                 if (isTooSoon(member.id())) {
@@ -138,7 +138,7 @@ public final class HostFactsUpdater {
                 move.filter(moved -> !moved.from().isEmpty()).ifPresent(moved -> record(member, moved));
             }
             written.put(member.id(), reported);
-        } catch (JsonProcessingException e) {
+        } catch (MalformedJsonException e) {
             LOG.warn("Cannot parse the facts that host {} reported", member.id(), e);
             written.put(member.id(), reported);
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package org.bowline.pairing.membership;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import org.bowline.base.file.StateFile;
 import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The leave notices that have not been acknowledged yet, stored in {@code pairing/leave-notices.json}. Changes are

@@ -1,9 +1,5 @@
 package org.bowline.pairing.token;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -17,6 +13,9 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.base.json.StrictJson;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Encodes a token as standard base64 (RFC 4648) of compact JSON, in at most {@value #MAX_LENGTH} characters.
@@ -136,12 +135,10 @@ public final class TokenCodec {
             if (root instanceof ObjectNode) {
                 return root;
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // Do not chain the cause, because its message may quote the token.
             throw new RefusedException(
                     Refusal.TOKEN_NOT_JSON, "The decoded token is malformed or has an unexpected structure");
-        } catch (IOException e) {
-            throw new RefusedException(Refusal.TOKEN_NOT_JSON, "The decoded token cannot be read");
         }
         throw new RefusedException(Refusal.TOKEN_NOT_JSON, "The decoded token is not a JSON object");
     }
@@ -152,13 +149,13 @@ public final class TokenCodec {
         }
         List<String> addresses = new ArrayList<>();
         for (JsonNode address : node) {
-            if (!address.isTextual()
-                    || IpLiteral.parse(address.textValue())
+            if (!address.isString()
+                    || IpLiteral.parse(address.stringValue(null))
                             .filter(IpLiteral::isUnicast)
                             .isEmpty()) {
                 throw invalid("ip", "not a valid unicast IP address");
             }
-            addresses.add(address.textValue());
+            addresses.add(address.stringValue(null));
         }
         return addresses;
     }
@@ -180,10 +177,10 @@ public final class TokenCodec {
 
     private static String text(JsonNode root, String field, String pattern) throws RefusedException {
         JsonNode node = root.path(field);
-        if (!node.isTextual() || !node.textValue().matches(pattern)) {
+        if (!node.isString() || !node.stringValue(null).matches(pattern)) {
             throw invalid(field, "missing or malformed");
         }
-        return node.textValue();
+        return node.stringValue(null);
     }
 
     private static RefusedException invalid(String field, String problem) {

@@ -2,7 +2,6 @@ package org.bowline.peers.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.bowline.api.peers.Presence;
 import org.bowline.testkit.MemoryPresence;
 import org.bowline.testkit.TestIdentity;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class HealthMonitorTest {
     private final HostId self = new TestIdentity().id();

@@ -3,24 +3,23 @@ package org.bowline.rest.http;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.bowline.spi.rest.ApiJson;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.ClassUtil;
 
 /** Derives JSON Schemas (2020-12) from the way Jackson serialises records. Not thread-safe. */
 final class JsonSchemas {
-    private static final SerializationConfig JACKSON = ApiJson.MAPPER.getSerializationConfig();
-
     private final Map<JavaType, String> names = new HashMap<>();
     private final ObjectNode named = JsonNodeFactory.instance.objectNode();
 
@@ -31,9 +30,14 @@ final class JsonSchemas {
 
     /** Returns the properties that Jackson serialises for a type. */
     static List<BeanPropertyDefinition> fields(JavaType type) {
-        return JACKSON.introspect(type).findProperties().stream()
+        return introspect(type).findProperties().stream()
                 .filter(BeanPropertyDefinition::couldSerialize)
                 .toList();
+    }
+
+    private static BeanDescription introspect(JavaType type) {
+        ClassIntrospector introspector = ApiJson.MAPPER.serializationConfig().classIntrospectorInstance();
+        return introspector.introspectForSerialization(type, introspector.introspectClassAnnotations(type));
     }
 
     /**
@@ -73,7 +77,7 @@ final class JsonSchemas {
 
     private ObjectNode ofRecord(JavaType type, boolean request) {
         ObjectNode schema = JsonNodeFactory.instance.objectNode();
-        AnnotatedMember value = JACKSON.introspect(type).findJsonValueAccessor();
+        AnnotatedMember value = introspect(type).findJsonValueAccessor();
         if (value != null) {
             return value.hasAnnotation(JsonRawValue.class) ? schema : of(value.getType(), request);
         }

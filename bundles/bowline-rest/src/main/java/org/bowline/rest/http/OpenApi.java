@@ -1,9 +1,5 @@
 package org.bowline.rest.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +9,10 @@ import org.bowline.spi.rest.ItemList;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
 import org.eclipse.jetty.http.HttpStatus;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.type.TypeFactory;
 
 /** Describes routes in OpenAPI 3.1 (spec.openapis.org/oas/v3.1.0). */
 public final class OpenApi {

@@ -1,6 +1,5 @@
 package org.bowline.rest.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +22,7 @@ import org.bowline.spi.rest.RoutePaths;
 import org.bowline.spi.rest.Routes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** The routes of all {@link Routes} services, plus the route for the OpenAPI document. Thread-safe. */
 public final class RouteTable {

@@ -1,9 +1,5 @@
 package org.bowline.rest.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -23,10 +19,15 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.Subscription;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.spi.rest.ApiJson;
 import org.bowline.spi.rest.Exchange;
 import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /** The servlet-based implementation of {@link Exchange}, with extra methods for this module's own routes. */
 public record ServletExchange(
@@ -152,11 +153,15 @@ public record ServletExchange(
             Object value = Json.read(json, reader, budget());
             requireFields(value, "body");
             return type.cast(Objects.requireNonNull(value));
-        } catch (UnrecognizedPropertyException e) {
-            throw unknown("field", e.getPropertyName(), Objects.requireNonNullElse(e.getKnownPropertyIds(), Set.of()));
-        } catch (JsonProcessingException e) {
+        } catch (MalformedJsonException e) {
+            if (e.getCause() instanceof UnrecognizedPropertyException field) {
+                throw unknown(
+                        "field",
+                        field.getPropertyName(),
+                        Objects.requireNonNullElse(field.getKnownPropertyIds(), Set.of()));
+            }
             // Do not use the exception's message: it quotes the body, which may contain a secret.
-            var at = e.getLocation();
+            var at = e.getCause() instanceof JacksonException parser ? parser.getLocation() : null;
             String where = at == null ? "" : " (byte " + at.getByteOffset() + ")";
             throw Exchange.invalid("The request body is not valid JSON in the expected format" + where);
         }

@@ -1,9 +1,5 @@
 package org.bowline.shell.link;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +26,10 @@ import org.bowline.spi.shell.ListingCommand;
 import org.bowline.spi.shell.RequiresRole;
 import org.bowline.spi.shell.Table;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** {@code link:aside}: lists or deletes the changes that this host set aside after a takeover. */
 @Service
@@ -135,8 +135,8 @@ public final class SetAsideCommand extends ListingCommand {
     private static JsonNode json(byte[] value) {
         try {
             return ApiJson.MAPPER.readTree(value);
-        } catch (IOException e) { // a module's values do not have to be JSON
-            return TextNode.valueOf(new String(value, StandardCharsets.UTF_8));
+        } catch (JacksonException e) { // a module's values do not have to be JSON
+            return StringNode.valueOf(new String(value, StandardCharsets.UTF_8));
         }
     }
 }

@@ -2,8 +2,6 @@ package org.bowline.shell.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +20,8 @@ import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.FakeClusters.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ClusterCommandsTest extends ClusterShellScenario {
     /** Runs a command without waiting for the nodes, which never settle unless the test says so. */
@@ -63,8 +63,8 @@ class ClusterCommandsTest extends ClusterShellScenario {
                 .contains("alpha,client https://192.0.2.1:2379,no: alpha is the last control-plane node.")
                 .contains("beta,client https://192.0.2.2:2379,yes");
         JsonNode all = new ObjectMapper().readTree(run("cluster:status -o json").out());
-        assertThat(all.at("/cluster/state").asText()).isEqualTo("running");
-        assertThat(all.at("/hosts/0/name").asText()).isEqualTo("gamma");
+        assertThat(all.at("/cluster/state").asString()).isEqualTo("running");
+        assertThat(all.at("/hosts/0/name").asString()).isEqualTo("gamma");
     }
 
     @Test

@@ -2,8 +2,6 @@ package org.bowline.shell.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ClusterDetailsTest {
     private final FakeClusters clusters = new FakeClusters();
@@ -63,8 +63,8 @@ class ClusterDetailsTest {
         assertThat(table.out())
                 .containsSubsequence("API: up\n", "STATE", "VERSION", "PROBLEM\n", "alpha", "v1.34.3")
                 .doesNotContain("PODS");
-        assertThat(json.at("/cluster/name").asText()).isEqualTo("demo");
-        assertThat(json.at("/details/api").asText()).isEqualTo("up");
+        assertThat(json.at("/cluster/name").asString()).isEqualTo("demo");
+        assertThat(json.at("/details/api").asString()).isEqualTo("up");
     }
 
     @Test

@@ -3,8 +3,6 @@ package org.bowline.shell.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ContentCommandsTest {
     private final FakeContent content = new FakeContent();
@@ -75,10 +75,10 @@ class ContentCommandsTest {
                         """);
         JsonNode first =
                 json(shell.run("", "content:list", "-o", "json")).get("items").get(0);
-        assertThat(first.get("digest").asText())
+        assertThat(first.get("digest").asString())
                 .isEqualTo(FakeContent.digest("a").value());
-        assertThat(first.get("addedBy").asText()).isEqualTo("ada");
-        assertThat(first.get("kind").asText()).isEqualTo("file");
+        assertThat(first.get("addedBy").asString()).isEqualTo("ada");
+        assertThat(first.get("kind").asString()).isEqualTo("file");
     }
 
     @Test

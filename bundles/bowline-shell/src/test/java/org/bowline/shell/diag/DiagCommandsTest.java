@@ -2,8 +2,6 @@ package org.bowline.shell.diag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class DiagCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("diag");
@@ -65,8 +65,8 @@ class DiagCommandsTest {
                 .contains("192.0.2.2:5081     yes     3")
                 .endsWith("beta follows alpha.\n");
         JsonNode check = json(shell.run("", "diag:ping", "beta", "-o", "json"));
-        assertThat(check.get("host").asText()).isEqualTo(FakePairing.OTHER.value());
-        assertThat(check.at("/tries/0/failed/code").asText()).isEqualTo("peer-unreachable");
+        assertThat(check.get("host").asString()).isEqualTo(FakePairing.OTHER.value());
+        assertThat(check.at("/tries/0/failed/code").asString()).isEqualTo("peer-unreachable");
         assertThat(check.at("/tries/1/millis").asInt()).isEqualTo(3);
     }
 
@@ -136,9 +136,9 @@ class DiagCommandsTest {
     void auditAsJsonIncludesTheCursorOfTheNextPage() throws Exception {
         JsonNode page = json(shell.run("", "diag:audit", "--actor", "ada", "--limit", "1", "-o", "json"));
 
-        assertThat(page.at("/items/0/event/outcome").asText()).isEqualTo("done");
+        assertThat(page.at("/items/0/event/outcome").asString()).isEqualTo("done");
         assertThat(page.at("/items/0/number").asInt()).isEqualTo(4);
-        assertThat(page.get("next").asText()).isEqualTo("2026-11-24T10:00:03Z");
+        assertThat(page.get("next").asString()).isEqualTo("2026-11-24T10:00:03Z");
         assertThat(page.get("missing")).isEmpty();
     }
 
@@ -197,8 +197,8 @@ class DiagCommandsTest {
         assertThat(result.code()).isEqualTo(9);
         JsonNode results = new ObjectMapper().readTree(result.out()).get("items");
         assertThat(results).hasSize(2);
-        assertThat(results.at("/0/unread").asText()).isEmpty();
-        assertThat(results.at("/1/unread").asText()).isEqualTo("The host cannot be reached: No answer in 5 s.");
+        assertThat(results.at("/0/unread").asString()).isEmpty();
+        assertThat(results.at("/1/unread").asString()).isEqualTo("The host cannot be reached: No answer in 5 s.");
         assertThat(shell.run("", "diag:audit", "--verify", "--all", "beta").code())
                 .isEqualTo(2);
         assertThat(shell.run("", "diag:audit", "--verify", "gamma").code()).isEqualTo(4);
@@ -241,7 +241,7 @@ class DiagCommandsTest {
         List<String> actions = new ArrayList<>();
         json(audit(options))
                 .get("items")
-                .forEach(line -> actions.add(line.at("/event/action").asText()));
+                .forEach(line -> actions.add(line.at("/event/action").asString()));
         return actions;
     }
 

@@ -2,8 +2,6 @@ package org.bowline.shell.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LinkCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("link", "host");
@@ -48,11 +48,11 @@ class LinkCommandsTest {
         JsonNode items = json(shell.run("", "host:list", "-o", "json")).get("items");
 
         assertThat(items).hasSize(2);
-        assertThat(items.get(0).get("id").asText()).isEqualTo(FakePairing.SELF.value());
-        assertThat(items.get(0).get("status").asText()).isEqualTo("ready");
+        assertThat(items.get(0).get("id").asString()).isEqualTo(FakePairing.SELF.value());
+        assertThat(items.get(0).get("status").asString()).isEqualTo("ready");
         assertThat(items.get(0).get("role").isNull()).isTrue();
-        assertThat(items.get(0).get("lastContact").asText()).isEqualTo("2026-11-24T10:00:00Z");
-        assertThat(items.get(1).get("content").get("state").asText()).isEqualTo("synced");
+        assertThat(items.get(0).get("lastContact").asString()).isEqualTo("2026-11-24T10:00:00Z");
+        assertThat(items.get(1).get("content").get("state").asString()).isEqualTo("synced");
     }
 
     @Test
@@ -268,8 +268,8 @@ class LinkCommandsTest {
         assertThat(shell.run("", "host:list", "-c", "name,health-reason,unlink").out())
                 .endsWith("beta  It moved       yes\n");
         JsonNode row = json(shell.run("", "host:list", "-o", "json")).at("/items/0");
-        assertThat(row.at("/moved/from/0").asText()).isEqualTo("198.51.100.9");
-        assertThat(row.at("/cannotForget/code").asText()).isEqualTo("host-reachable");
+        assertThat(row.at("/moved/from/0").asString()).isEqualTo("198.51.100.9");
+        assertThat(row.at("/cannotForget/code").asString()).isEqualTo("host-reachable");
     }
 
     @Test

@@ -2,8 +2,6 @@ package org.bowline.shell.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the commands that show a plan and ask for confirmation. */
 class PlannedCommandsTest {
@@ -84,9 +84,9 @@ class PlannedCommandsTest {
     void jsonOutputContainsOnlyThePlan() throws Exception {
         JsonNode plan = json(shell.run("", "link:takeover", "-y", "-o", "json"));
 
-        assertThat(plan.get("fingerprint").asText()).hasSize(32);
-        assertThat(plan.at("/changes/0/subject").asText()).isEqualTo("alpha");
-        assertThat(plan.at("/stays/0").asText()).isEqualTo("All content.");
+        assertThat(plan.get("fingerprint").asString()).hasSize(32);
+        assertThat(plan.at("/changes/0/subject").asString()).isEqualTo("alpha");
+        assertThat(plan.at("/stays/0").asString()).isEqualTo("All content.");
         assertThat(plan.get("refused").isNull()).isTrue();
         assertThat(pairing.acts).hasSize(1);
         assertThat(shell.run("", "link:takeover", "--dry-run", "-o", "yaml").out())

@@ -2,8 +2,6 @@ package org.bowline.shell.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SetAsideCommandTest {
     private static final Instant TIME = Instant.parse("2026-11-24T10:00:00Z");
@@ -73,11 +73,11 @@ class SetAsideCommandTest {
                 .readTree(shell.run("", "link:aside", "-o", "json").out())
                 .at("/items/0");
 
-        assertThat(first.get("successor").asText()).isEqualTo("g2");
+        assertThat(first.get("successor").asString()).isEqualTo("g2");
         assertThat(first.path("count").asInt()).isEqualTo(OLD.items().size());
-        assertThat(first.at("/items/0/what").asText()).isEqualTo("put");
+        assertThat(first.at("/items/0/what").asString()).isEqualTo("put");
         assertThat(first.at("/items/0/value/a").asInt()).isEqualTo(1);
-        assertThat(first.at("/items/0/actor/name").asText()).isEqualTo("ada");
+        assertThat(first.at("/items/0/actor/name").asString()).isEqualTo("ada");
     }
 
     @Test

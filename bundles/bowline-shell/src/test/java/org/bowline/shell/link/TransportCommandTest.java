@@ -3,8 +3,6 @@ package org.bowline.shell.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class TransportCommandTest {
     private static final Actor LOCAL = new Actor("local", "shell");
@@ -51,9 +51,9 @@ class TransportCommandTest {
         assertThat(shell.run("", "link:transport", "--no-format").out()).isEqualTo("beta\tssh\n");
         JsonNode view = new ObjectMapper()
                 .readTree(shell.run("", "link:transport", "-o", "json").out());
-        assertThat(view.path("preferred").asText()).isEqualTo("tls");
-        assertThat(view.at("/hosts/0/host").asText()).isEqualTo(FakePairing.OTHER.value());
-        assertThat(view.at("/hosts/0/transports/0").asText()).isEqualTo("ssh");
+        assertThat(view.path("preferred").asString()).isEqualTo("tls");
+        assertThat(view.at("/hosts/0/host").asString()).isEqualTo(FakePairing.OTHER.value());
+        assertThat(view.at("/hosts/0/transports/0").asString()).isEqualTo("ssh");
     }
 
     @Test
@@ -61,7 +61,7 @@ class TransportCommandTest {
         Ran result = shell.run("", "link:transport", "ssh", "-o", "json");
 
         assertThat(result.code()).isZero();
-        assertThat(new ObjectMapper().readTree(result.out()).path("preferred").asText())
+        assertThat(new ObjectMapper().readTree(result.out()).path("preferred").asString())
                 .isEqualTo("ssh");
         assertThat(transports.offered).containsExactly("ssh", "tls");
         assertThat(audit.events())

@@ -2,7 +2,6 @@ package org.bowline.shell.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 class SiteCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("site", "setting");
@@ -59,7 +59,7 @@ class SiteCommandsTest {
                 .contains("Time servers, whole site, revision 0")
                 .contains("edge-2 failed: disk full Free some space.");
         Ran json = shell.run("", "setting:get", "bowline.ntp", "-o", "json");
-        assertThat(new ObjectMapper().readTree(json.out()).path("scope").asText())
+        assertThat(new ObjectMapper().readTree(json.out()).path("scope").asString())
                 .isEqualTo("site");
         assertThat(shell.run("", "setting:get", "none").code()).isEqualTo(4);
     }

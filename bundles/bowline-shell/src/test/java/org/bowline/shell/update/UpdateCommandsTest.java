@@ -2,8 +2,6 @@ package org.bowline.shell.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class UpdateCommandsTest {
     private static final List<Class<?>> COMMANDS = TestShell.commands("update");
@@ -59,7 +59,7 @@ class UpdateCommandsTest {
                 .contains("0.1.2\tThe release is not signed: No signature was found.");
         assertThat(json(shell.run("", "update:list", "-o", "json"))
                         .at("/items/1/refused/code")
-                        .asText())
+                        .asString())
                 .isEqualTo("release-unsigned");
         assertThat(shell.run("", "update:list", "-o", "wide").out())
                 .contains("bowline-content 0.1.0 -> 0.1.1,")
@@ -89,7 +89,7 @@ class UpdateCommandsTest {
         assertThat(new ObjectMapper()
                         .readTree(json.out())
                         .at("/changes/0/subject")
-                        .asText())
+                        .asString())
                 .isEqualTo("bowline-content");
     }
 
@@ -187,7 +187,7 @@ class UpdateCommandsTest {
                         1     alpha  waiting   yes         bowline-content 0.1.1, bowline-pairing 0.1.2
                         """);
         JsonNode all = json(shell.run("", "update:status", "-o", "json"));
-        assertThat(all.at("/rollout/lanes/0/state").asText()).isEqualTo("returned");
+        assertThat(all.at("/rollout/lanes/0/state").asString()).isEqualTo("returned");
         assertThat(all.at("/hosts/1/upToDate").isNull()).isTrue();
     }
 

@@ -1,7 +1,5 @@
 package org.bowline.site.file;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,6 +13,8 @@ import org.bowline.site.file.SiteDefinition.Application;
 import org.bowline.site.file.SiteDefinition.Hosts;
 import org.bowline.site.file.SiteDefinition.Kubernetes;
 import org.bowline.site.file.SiteDefinition.SharedSetting;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Reads a site file whose variables have been replaced. {@code bowline pack} has checked it against the schema, so this
@@ -46,7 +46,7 @@ record DefinitionReader(Map<String, String> secrets) {
         file.path("settings")
                 .forEachEntry((pid, fields) -> settings.add(setting(pid, Pointers.child("/settings", pid), fields)));
         Optional<Kubernetes> kubernetes = Optional.ofNullable(file.get("kubernetes"))
-                .map(section -> kubernetes(section, file.path("name").asText()));
+                .map(section -> kubernetes(section, file.path("name").asString("")));
         Optional<SharedSetting> backup = Optional.ofNullable(file.get("backup"))
                 .map(fields -> setting(SiteDefinition.BACKUP, "/backup", fields));
         return new SiteDefinition(
@@ -78,27 +78,27 @@ record DefinitionReader(Map<String, String> secrets) {
         Map<String, String> parameters = new LinkedHashMap<>();
         section.path("parameters")
                 .forEachEntry(
-                        (name, value) -> parameters.put(name, value.asText("").strip()));
+                        (name, value) -> parameters.put(name, value.asString("").strip()));
         return new Kubernetes(
-                section.path("name").asText(siteName),
-                section.path("bundle").asText(),
+                section.path("name").asString(siteName),
+                section.path("bundle").asString(""),
                 controlPlane,
                 workers,
                 parameters);
     }
 
     private static Hosts hosts(String pointer, JsonNode value) {
-        if (value.isMissingNode() || value.asText().equals("all")) {
+        if (value.isMissingNode() || value.asString("").equals("all")) {
             return new Hosts(List.of(), 0, true);
         }
         if (value.isArray()) {
             List<String> names = texts(value);
             return new Hosts(names, names.size(), false);
         }
-        if (!value.isIntegralNumber() || value.asLong() < 0 || value.asLong() > MAX_HOSTS) {
+        if (!value.isIntegralNumber() || value.asLong(0) < 0 || value.asLong(0) > MAX_HOSTS) {
             throw new SiteFileException(pointer, "expected a number of hosts, or a list of their names");
         }
-        return new Hosts(List.of(), value.asInt(), false);
+        return new Hosts(List.of(), value.asInt(0), false);
     }
 
     private List<Application> applications(JsonNode list) {
@@ -117,16 +117,16 @@ record DefinitionReader(Map<String, String> secrets) {
 
     private Application application(String pointer, JsonNode entry) {
         requireKnownKeys(pointer, entry, APPLICATION_KEYS);
-        String name = entry.path("name").asText();
+        String name = entry.path("name").asString("");
         return new Application(
                 name,
-                entry.path("namespace").asText(name.replace('.', '-')),
-                entry.path("package").asText(),
+                entry.path("namespace").asString(name.replace('.', '-')),
+                entry.path("package").asString(""),
                 entry.has("values") ? entry.get("values") : JsonNodeFactory.instance.objectNode(),
                 secretsBelow(pointer + "/values"),
                 texts(entry.path("generate")).stream().map(Pointers::ofPath).toList(),
-                entry.path("privileged").asBoolean(),
-                Optional.ofNullable(entry.get("timeoutSeconds")).map(JsonNode::asInt));
+                entry.path("privileged").asBoolean(false),
+                Optional.ofNullable(entry.get("timeoutSeconds")).map(seconds -> seconds.asInt(0)));
     }
 
     /** Returns the secret variables below a pointer, by their pointers relative to it. */
@@ -143,7 +143,7 @@ record DefinitionReader(Map<String, String> secrets) {
     /** Returns the items of a list that are not empty. A single value counts as a list. */
     private static List<String> texts(JsonNode value) {
         Stream<JsonNode> items = value.isArray() ? value.valueStream() : Stream.of(value);
-        return items.map(item -> item.asText("").strip())
+        return items.map(item -> item.asString("").strip())
                 .filter(text -> !text.isEmpty())
                 .toList();
     }

@@ -1,10 +1,10 @@
 package org.bowline.site.file;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.BiFunction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Handles JSON pointers (RFC 6901), which identify the values of a site file and of a chart. */
 public final class Pointers {
@@ -44,6 +44,6 @@ public final class Pointers {
             node.forEach(item -> copy.add(mapTexts(pointer + "/" + copy.size(), item, replacement)));
             return copy;
         }
-        return node.isTextual() ? replacement.apply(pointer, node.asText()) : node;
+        return node.isString() ? replacement.apply(pointer, node.asString("")) : node;
     }
 }

@@ -45,7 +45,8 @@ public record ReceiptFile(Receipt receipt, Inventory inventory, HostId signer) {
         MessageDigest hash = Sha256.digest();
         Writer text = new BufferedWriter(new OutputStreamWriter(new DigestOutputStream(out, hash), UTF_8));
         text.write(FIRST_LINE);
-        text.write(Json.MAPPER.copy().writeValueAsString(receipt) + "\n"); // a copy, for another module's records
+        text.write(Json.MAPPER.rebuild().build().writeValueAsString(receipt)
+                + "\n"); // a copy, for another module's records
         inventory.writeTo(text);
         text.flush();
         Base64.Encoder base64 = Base64.getEncoder();

@@ -1,9 +1,9 @@
 package org.bowline.site.file;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A site file whose variables have been replaced. It can contain secrets. Files are named by their paths in

@@ -1,8 +1,5 @@
 package org.bowline.site.file;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 import org.bowline.api.settings.Settings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A site file whose variables have not been replaced yet. A string refers to a variable as <code>${name}</code>, and
@@ -44,7 +44,7 @@ public final class SiteTemplate {
         Set<String> unused = new LinkedHashSet<>(variables.keySet());
         Pointers.mapTexts(body, (pointer, text) -> {
             unused.removeAll(checkReferences(pointer, text));
-            return TextNode.valueOf(text);
+            return StringNode.valueOf(text);
         });
         if (!unused.isEmpty()) {
             throw new SiteFileException("/variables/" + unused.iterator().next(), "nothing uses this variable");
@@ -113,7 +113,7 @@ public final class SiteTemplate {
             Variable variable = variable(references.group(1));
             return variable.toJson(valueOf(variable, values));
         }
-        return TextNode.valueOf(references.replaceAll(match ->
+        return StringNode.valueOf(references.replaceAll(match ->
                 Matcher.quoteReplacement(match.group(1) == null ? "${" : valueOf(variable(match.group(1)), values))));
     }
 

@@ -1,16 +1,16 @@
 package org.bowline.site.file;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.settings.Settings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A value that differs between sites, and is asked at the site.
@@ -53,13 +53,13 @@ public record Variable(
     /** Reads an entry of the section {@code variables}. */
     static Variable read(String name, JsonNode entry) {
         String pointer = Pointers.child("/variables", name);
-        String typeName = entry.path("type").asText("text");
+        String typeName = entry.path("type").asString("text");
         Type type = Stream.of(Type.values())
                 .filter(one -> one.name().equalsIgnoreCase(typeName))
                 .findFirst()
                 .orElseThrow(() -> new SiteFileException(pointer + "/type", "this type of variable is unknown"));
         Variable variable = new Variable(
-                name, entry.path("description").asText(""), type, text(entry, "default"), text(entry, "example"));
+                name, entry.path("description").asString(""), type, text(entry, "default"), text(entry, "example"));
         if (variable.isSecret() && variable.defaultValue.isPresent()) {
             throw new SiteFileException(pointer + "/default", "a secret must not be in the file");
         }
@@ -73,7 +73,7 @@ public record Variable(
     }
 
     private static Optional<String> text(JsonNode entry, String key) {
-        return Optional.ofNullable(entry.get(key)).map(value -> value.asText(""));
+        return Optional.ofNullable(entry.get(key)).map(value -> value.asString(""));
     }
 
     public boolean isSecret() {
@@ -106,7 +106,7 @@ public record Variable(
         return switch (type) {
             case NUMBER -> LongNode.valueOf(Long.parseLong(value));
             case BOOLEAN -> BooleanNode.valueOf(Boolean.parseBoolean(value));
-            default -> TextNode.valueOf(value);
+            default -> StringNode.valueOf(value);
         };
     }
 }

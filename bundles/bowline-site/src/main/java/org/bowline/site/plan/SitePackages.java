@@ -1,7 +1,5 @@
 package org.bowline.site.plan;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +30,7 @@ import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.PackageReader;
 import org.bowline.base.application.SiteManifest;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.base.trust.CodeKind;
 import org.bowline.base.trust.TrustRule;
 import org.bowline.site.file.ApplyAttempt;
@@ -42,6 +41,7 @@ import org.bowline.site.targets.Targets;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import tools.jackson.databind.JsonNode;
 
 /** The site packages in the content. Thread-safe. Calls block on disk I/O. */
 @Component(service = SitePackages.class)
@@ -122,7 +122,7 @@ public final class SitePackages {
             return new SitePackage(item, header.envelope(), manifest, new SiteTemplate(file));
         } catch (PackageException e) {
             throw new RefusedException(SiteRefusals.INVALID, item.name() + " " + e.getMessage(), e);
-        } catch (JsonProcessingException e) {
+        } catch (MalformedJsonException e) {
             throw new RefusedException(SiteRefusals.INVALID, item.name() + " has a malformed site file", e);
         } catch (SiteFileException e) {
             throw SitePackage.invalid(item.name(), e);

@@ -3,14 +3,14 @@ package org.bowline.site.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Map;
 import org.bowline.api.settings.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SiteTemplateTest {
     private static SiteTemplate template(String json) throws IOException {
@@ -30,8 +30,8 @@ class SiteTemplateTest {
                 .values();
 
         assertThat(values.path("replicas").isIntegralNumber()).isTrue();
-        assertThat(values.path("title").asText()).isEqualTo("${count}\\ has 2");
-        assertThat(values.path("shell").asText()).isEqualTo("${HOME}");
+        assertThat(values.path("title").asString()).isEqualTo("${count}\\ has 2");
+        assertThat(values.path("shell").asString()).isEqualTo("${HOME}");
     }
 
     @Test
@@ -43,7 +43,7 @@ class SiteTemplateTest {
         SiteDefinition.Application shop =
                 template.resolve(Map.of()).applications().get(0);
 
-        assertThat(shop.values().at("/db/password").asText()).isEqualTo(Settings.MASK);
+        assertThat(shop.values().at("/db/password").asString()).isEqualTo(Settings.MASK);
         assertThat(shop.secrets()).isEqualTo(Map.of("/db/password", "key"));
     }
 

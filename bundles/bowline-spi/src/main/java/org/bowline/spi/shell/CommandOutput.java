@@ -1,6 +1,5 @@
 package org.bowline.spi.shell;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,6 +25,7 @@ import org.bowline.spi.rest.ApiJson;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.UserInterruptException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Prints a command's output and prompts the user for input. Each invocation has its own instance. */
 public final class CommandOutput {
@@ -117,7 +117,7 @@ public final class CommandOutput {
             case null -> "";
             case Optional<?> optional -> text(optional.orElse(null));
             case ColouredText coloured -> text(coloured.value());
-            case Enum<?> word -> ApiJson.MAPPER.valueToTree(word).asText();
+            case Enum<?> word -> ApiJson.MAPPER.valueToTree(word).asString("");
             case Boolean yes -> yes ? "yes" : "no";
             case Collection<?> values ->
                 values.stream().map(CommandOutput::text).collect(Collectors.joining(" "));

@@ -1,12 +1,12 @@
 package org.bowline.spi.shell;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Writes a JSON tree as block-style YAML 1.2. Strings are quoted as in JSON, which is also valid YAML. */
 final class YamlOutput {
@@ -41,6 +41,6 @@ final class YamlOutput {
     private static String key(String name) {
         return name.matches("[A-Za-z][A-Za-z0-9_-]*")
                 ? name
-                : TextNode.valueOf(name).toString();
+                : StringNode.valueOf(name).toString();
     }
 }

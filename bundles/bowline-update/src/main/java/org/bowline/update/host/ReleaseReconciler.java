@@ -49,7 +49,6 @@ public final class ReleaseReconciler {
     private final InstallSubmitter submitter;
     private final InstallMonitor monitor;
     private final ReleaseReporter reporter;
-    private final JacksonCacheCleaner types = new JacksonCacheCleaner();
     private String lastError = ""; // the last logged error
 
     public ReleaseReconciler(
@@ -102,7 +101,6 @@ public final class ReleaseReconciler {
             return WAITING_INTERVAL;
         }
         Round round = new Round(now, target, publishers, installer.get());
-        types.clearIfChanged(round.features());
         if (isOpen() || installer.get().busy()) {
             report(round, HostRollout.State.INSTALLING, "");
             return INSTALLING_INTERVAL;

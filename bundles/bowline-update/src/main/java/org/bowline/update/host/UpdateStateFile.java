@@ -1,6 +1,5 @@
 package org.bowline.update.host;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.json.Json;
+import org.bowline.base.json.MalformedJsonException;
 import org.bowline.update.state.DesiredReleases;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +36,8 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, DesiredReleases
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
             try {
-                return Json.MAPPER.readValue(Files.readAllBytes(file), UpdateStateFile.class);
-            } catch (JsonProcessingException e) {
+                return Json.decode(Files.readAllBytes(file), UpdateStateFile.class);
+            } catch (MalformedJsonException e) {
                 LOG.warn("Cannot read {}; discarding this host's update history", file, e);
             }
         }

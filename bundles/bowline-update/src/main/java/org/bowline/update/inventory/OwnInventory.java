@@ -31,6 +31,7 @@ record OwnInventory(BundleContext context, ServiceComponentRuntime components) {
             "org.fusesource.",
             "org.yaml.",
             "com.fasterxml.",
+            "tools.jackson.",
             "com.sun.",
             "com.google.zxing",
             "jakarta.",

@@ -18,7 +18,7 @@ final class ImpactRules {
 
     /** Symbolic name prefixes of the platform's OSGi bundles, which all modules depend on. */
     private static final List<String> PLATFORM =
-            List.of("org.apache.", "org.ops4j.", "org.osgi.", "org.eclipse.", "com.fasterxml.");
+            List.of("org.apache.", "org.ops4j.", "org.osgi.", "org.eclipse.", "com.fasterxml.", "tools.jackson.");
 
     /** Prefixes of libraries that match {@link #PLATFORM} but are used by only one module. */
     private static final List<String> MODULE_LIBRARIES = List.of("org.apache.sshd.", "org.apache.felix.healthcheck.");

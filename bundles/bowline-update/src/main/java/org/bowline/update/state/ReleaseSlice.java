@@ -1,7 +1,5 @@
 package org.bowline.update.state;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +15,8 @@ import org.bowline.api.group.Slice;
 import org.bowline.base.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Provides access to the {@code releases} slice, which only this module writes. The type of each value depends on its
@@ -115,7 +115,7 @@ public final class ReleaseSlice {
             return value == null
                     ? Optional.empty()
                     : Optional.of(new Entry<>(value, entry.revision(), entry.actor(), entry.host(), entry.time()));
-        } catch (JsonProcessingException | IllegalArgumentException e) {
+        } catch (JacksonException | IllegalArgumentException e) {
             LOG.warn("Ignoring the unreadable entry {} in the site's release state", key, e);
             return Optional.empty();
         }

@@ -1,7 +1,5 @@
 package org.bowline.update.leader;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +28,8 @@ import org.bowline.update.plan.RolloutTiming;
 import org.bowline.update.state.DesiredReleases;
 import org.bowline.update.state.HostRolloutValue;
 import org.bowline.update.state.Rollout;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Simulates a rollout in a group with leaders {@code v1}, {@code v2}, … and followers {@code f1}, {@code f2}, …. The
@@ -205,7 +205,7 @@ final class RolloutSimulation {
         try {
             presence.get(name)
                     .publish(HostReport.KEY, JSON.writeValueAsString(report).getBytes(StandardCharsets.UTF_8));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException(e);
         }
     }

@@ -1,6 +1,5 @@
 package org.bowline.volumes.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +32,7 @@ import org.bowline.testkit.TestIdentity;
 import org.bowline.testkit.kubernetes.TestApiServer;
 import org.bowline.testkit.safety.SafetyTarget;
 import org.bowline.volumes.TestSite;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Three hosts with an in-memory group and one real API server. It simulates the group and cluster modules, and derives

@@ -119,13 +119,13 @@ final class ApiTypes {
         settings.classLoader = loader;
         settings.outputKind = TypeScriptOutputKind.module;
         settings.outputFileType = TypeScriptFileType.declarationFile;
-        settings.jsonLibrary = JsonLibrary.jackson2;
+        settings.jsonLibrary = JsonLibrary.jackson3;
         settings.mapEnum = EnumMapping.asInlineUnion;
         settings.optionalPropertiesDeclaration = OptionalPropertiesDeclaration.nullableType;
         settings.nullableAnnotations = List.of(Nullable.class);
         settings.customTypeNaming = names;
         settings.customTypeMappings = Map.of(
-                "com.fasterxml.jackson.databind.JsonNode", "unknown",
+                "tools.jackson.databind.JsonNode", "unknown",
                 "java.time.Duration", "never", // the generator misses @JsonIgnore on fields of these two types
                 "org.bowline.api.RefusalType", "never",
                 "java.time.Instant", "string",

@@ -2,7 +2,6 @@ package org.bowline.driver.kubernetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.bowline.driver.kubernetes.model.NodePaths;
 import org.bowline.driver.kubernetes.model.Templates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class ContainerRuntimeTest {
     /** The host-local plug-in has written these files. */
@@ -37,7 +37,7 @@ class ContainerRuntimeTest {
                         "podSubnet",
                         "10.244.0.0/24")));
         Path addresses = Path.of(
-                network.findValue("dataDir").asText(), network.path("name").asText());
+                network.findValue("dataDir").asString(), network.path("name").asString());
         ContainerRuntime runtime = new ContainerRuntime(paths);
         runtime.releasePodAddresses(); // on a new node
         Files.writeString(Files.createDirectories(addresses).resolve("10.244.0.2"), "sandbox\r\neth0");

@@ -1,6 +1,5 @@
 package org.bowline.kubernetes.client.api;
 
-import com.fasterxml.jackson.core.JacksonException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -20,6 +19,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
 
 /** Turns fabric8's unchecked exceptions into checked ones, because an API server can fail on any day. Thread-safe. */
 public final class ApiCalls {
@@ -127,7 +128,7 @@ public final class ApiCalls {
             if (cause instanceof KubernetesClientException rejected && rejected.getCode() > 0) {
                 return "the API server responds with status " + rejected.getCode();
             }
-            if (cause instanceof JacksonException) {
+            if (cause instanceof JacksonException && !(cause instanceof JacksonIOException)) {
                 return "the API server's response cannot be parsed";
             }
             if (cause instanceof SSLException) {
@@ -148,7 +149,8 @@ public final class ApiCalls {
         if (status != null && status.getMessage() != null) {
             return new IOException(status.getMessage(), failure);
         }
-        boolean unreachable = failure.getCause() instanceof IOException cause && !(cause instanceof JacksonException);
+        boolean unreachable =
+                failure.getCause() instanceof IOException || failure.getCause() instanceof JacksonIOException;
         return new IOException(
                 unreachable ? "the Kubernetes API server does not respond" : failure.getMessage(), failure);
     }

@@ -1,6 +1,5 @@
 package org.bowline.kubernetes.client.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Collections;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Limits the memory that the cached objects of all kinds use together. Thread-safe. */
 final class CacheBudget {
@@ -34,7 +34,8 @@ final class CacheBudget {
     }
 
     private static long sizeOf(JsonNode node) {
-        long bytes = node.isObject() ? PER_OBJECT : PER_VALUE + node.asText().length();
+        long bytes =
+                node.isObject() ? PER_OBJECT : PER_VALUE + node.asString("").length();
         for (Map.Entry<String, JsonNode> field : node.properties()) {
             bytes += PER_VALUE + field.getKey().length();
         }

@@ -1,14 +1,15 @@
 package org.bowline.kubernetes.client.api;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.InputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Parses the informers' list pages and watch events. Tiny entries need many times their size in heap, so bulky fields
@@ -22,7 +23,7 @@ final class CacheSerialization extends KubernetesSerialization {
 
     CacheSerialization(ObjectMapper mapper, CacheBudget budget) {
         super(mapper, false);
-        this.mapper = mapper;
+        this.mapper = configureMapper(mapper); // the superclass does not share its configured copy
         this.budget = budget;
     }
 
@@ -30,11 +31,11 @@ final class CacheSerialization extends KubernetesSerialization {
     @Override
     public <T> T unmarshal(InputStream json, TypeReference<T> type) {
         try (JsonParser parser = mapper.createParser(json);
-                TokenBuffer kept = new TokenBuffer(parser)) {
+                TokenBuffer kept = TokenBuffer.forBuffering(parser, parser.objectReadContext())) {
             copyCachedFields(parser, kept);
-            return mapper.readValue(kept.asParser(), type);
-        } catch (IOException e) {
-            throw KubernetesClientException.launderThrowable(e);
+            return mapper.readValue(kept.asParser(parser.objectReadContext()), type);
+        } catch (IOException | JacksonException e) {
+            throw new KubernetesClientException("The API server's response cannot be read", e);
         }
     }
 
@@ -42,8 +43,8 @@ final class CacheSerialization extends KubernetesSerialization {
         int tokens = 0;
         StatusLimit statusLimit = new StatusLimit();
         while (parser.nextToken() != null) {
-            boolean atField = parser.hasToken(JsonToken.FIELD_NAME);
-            if (statusLimit.isExceeded(parser) || (atField && CachedFields.isSkipped(parser.getParsingContext()))) {
+            boolean atField = parser.hasToken(JsonToken.PROPERTY_NAME);
+            if (statusLimit.isExceeded(parser) || (atField && CachedFields.isSkipped(parser.streamReadContext()))) {
                 if (atField) {
                     parser.nextToken();
                 }

@@ -1,10 +1,10 @@
 package org.bowline.kubernetes.client.api;
 
-import com.fasterxml.jackson.core.JsonStreamContext;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Set;
+import tools.jackson.core.TokenStreamContext;
 
 /** Removes the parts of an object that no rule reads, and that a chart could multiply by its number of replicas. */
 final class CachedFields {
@@ -21,8 +21,8 @@ final class CachedFields {
     private CachedFields() {}
 
     /** Returns whether the parser skips the field at which it is, in an object of any kind. */
-    static boolean isSkipped(JsonStreamContext field) {
-        String name = field.getCurrentName();
+    static boolean isSkipped(TokenStreamContext field) {
+        String name = field.currentName();
         String owner = ownerOf(field);
         if (CONTAINER_LISTS.contains(owner)) {
             return !KEPT_IN_CONTAINER.contains(name);
@@ -38,14 +38,14 @@ final class CachedFields {
         };
     }
 
-    static boolean isContainerName(JsonStreamContext field) {
-        return "name".equals(field.getCurrentName()) && CONTAINER_LISTS.contains(ownerOf(field));
+    static boolean isContainerName(TokenStreamContext field) {
+        return "name".equals(field.currentName()) && CONTAINER_LISTS.contains(ownerOf(field));
     }
 
     /** Returns the name of the object that has the field, or that of the object's list. */
-    private static String ownerOf(JsonStreamContext field) {
-        JsonStreamContext parent = field.getParent();
-        return String.valueOf((parent.inArray() ? parent.getParent() : parent).getCurrentName());
+    private static String ownerOf(TokenStreamContext field) {
+        TokenStreamContext parent = field.getParent();
+        return String.valueOf((parent.inArray() ? parent.getParent() : parent).currentName());
     }
 
     /** Removes the parts that depend on a value or on the object's kind, after parsing. */

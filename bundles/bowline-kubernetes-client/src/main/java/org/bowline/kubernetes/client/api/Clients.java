@@ -2,9 +2,6 @@ package org.bowline.kubernetes.client.api;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Cluster;
 import io.fabric8.kubernetes.api.model.Status;
@@ -37,6 +34,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.bowline.base.thread.ThreadPools;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Creates fabric8 clients that use neither {@code ServiceLoader} nor the environment's kubeconfig and proxy. */
 public final class Clients {
@@ -98,16 +99,19 @@ public final class Clients {
 
     /** The parser accepts whatever the API server stores, and does not keep field names, which a kubelet can choose. */
     static ObjectMapper newMapper() {
-        ObjectMapper mapper = new ObjectMapper(JsonFactory.builder()
-                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+        JsonFactory factory = JsonFactory.builderWithJackson2Defaults()
+                .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNameLength(Integer.MAX_VALUE)
                         .maxNestingDepth(Integer.MAX_VALUE)
                         .build())
-                .build());
-        // Go writes some empty lists as null.
-        mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
-        return mapper;
+                .build();
+        return JsonMapper.builder(factory)
+                .configureForJackson2()
+                // Go writes some empty lists as null.
+                .withConfigOverride(
+                        List.class, lists -> lists.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)))
+                .build();
     }
 
     private static KubernetesSerialization withKinds(KubernetesSerialization serialization) {

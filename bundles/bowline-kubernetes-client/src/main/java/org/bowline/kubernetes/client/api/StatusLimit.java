@@ -1,10 +1,9 @@
 package org.bowline.kubernetes.client.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
 
 /**
  * Shortens each status in one JSON document. A kubelet writes the status of its node, pods and claims, and must not be
@@ -25,27 +24,27 @@ final class StatusLimit {
     private int allowance;
 
     /** Returns whether the field or the list element at which the parser is must be dropped. */
-    boolean isExceeded(JsonParser parser) throws IOException {
+    boolean isExceeded(JsonParser parser) {
         JsonToken token = parser.currentToken();
         if (depth == 0 || token.isStructEnd()) {
             return false;
         }
-        JsonStreamContext owner =
-                token.isStructStart() ? parser.getParsingContext().getParent() : parser.getParsingContext();
-        if (token == JsonToken.FIELD_NAME) {
-            return parser.getTextLength() > MAX_TEXT || (allowance <= 0 && owner.getCurrentIndex() >= MAX_FIELDS);
+        TokenStreamContext owner =
+                token.isStructStart() ? parser.streamReadContext().getParent() : parser.streamReadContext();
+        if (token == JsonToken.PROPERTY_NAME) {
+            return parser.getStringLength() > MAX_TEXT || (allowance <= 0 && owner.getCurrentIndex() >= MAX_FIELDS);
         }
         // A load balancer can have an address for each node, and no kubelet writes those.
         return allowance <= 0
                 && owner.inArray()
-                && !"ingress".equals(owner.getParent().getCurrentName());
+                && !"ingress".equals(owner.getParent().currentName());
     }
 
     /** Copies and counts the current token. Call it for each token that is kept. */
-    void copy(JsonParser parser, JsonGenerator kept) throws IOException {
+    void copy(JsonParser parser, JsonGenerator kept) {
         JsonToken token = parser.currentToken();
         if (depth == 0) {
-            if (token == JsonToken.VALUE_STRING && CachedFields.isContainerName(parser.getParsingContext())) {
+            if (token == JsonToken.VALUE_STRING && CachedFields.isContainerName(parser.streamReadContext())) {
                 containers++;
             } else if (token == JsonToken.START_OBJECT && "status".equals(parser.currentName())) {
                 allowance = containers == 0 ? PER_OTHER_OBJECT : PER_POD + containers * PER_CONTAINER;
@@ -60,10 +59,10 @@ final class StatusLimit {
         } else if (token.isStructEnd()) {
             depth--;
         }
-        int length = parser.getTextLength();
+        int length = parser.getStringLength();
         allowance -= 1 + Math.min(length, MAX_TEXT) / CHARACTERS_PER_TOKEN;
         if (token == JsonToken.VALUE_STRING && length > MAX_TEXT) {
-            kept.writeString(parser.getText().substring(0, MAX_TEXT));
+            kept.writeString(parser.getString().substring(0, MAX_TEXT));
         } else {
             kept.copyCurrentEvent(parser);
         }
