@@ -215,7 +215,8 @@ final class Chart {
 
     private static List<String> annotatedImages(JsonNode chart, String annotation, String file) throws CliException {
         return documents(chart.path("annotations").path(annotation).asString(""), annotation + " in " + file).stream()
-                .flatMap(list -> list.findValuesAsString("image").stream())
+                .flatMap(list -> list.findValues("image").stream())
+                .map(image -> image.asString(""))
                 .toList();
     }
 

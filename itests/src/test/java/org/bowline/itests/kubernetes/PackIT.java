@@ -121,7 +121,7 @@ class PackIT {
     void listsOrAddsTheImagesThatOtherValuesMayNeed() throws Exception {
         write(
                 "optional/Chart.yaml",
-                "{apiVersion: v2, name: optional, version: 1.0.0, annotations: {images: '[{image: \"shell:12\"}]'}}");
+                "{apiVersion: v2, name: optional, version: 1.0.0, annotations: {images: '[{image: \"shell:12\"}, {image: {tag: 1}}]'}}");
         write("optional/charts/store/Chart.yaml", "{apiVersion: v2, name: store, version: 1.0.0}");
         write(
                 "optional/charts/store/values.yaml",

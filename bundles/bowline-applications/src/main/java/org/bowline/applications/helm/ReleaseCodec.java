@@ -18,6 +18,7 @@ import org.bowline.applications.values.Values;
 import org.bowline.base.archive.BoundedGzipInputStream;
 import org.bowline.base.json.Json;
 import org.bowline.base.yaml.YamlException;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -76,9 +77,16 @@ final class ReleaseCodec {
         if (!(release.path("config") instanceof ObjectNode config)) {
             return Values.NONE;
         }
+        return new Values(config, SchemaSecrets.of(schema(release), budget).all());
+    }
+
+    private static String schema(ObjectNode release) throws IOException {
         JsonNode encoded = release.at("/chart/schema");
-        String schema = encoded.isString() ? new String(encoded.binaryValue(), StandardCharsets.UTF_8) : "";
-        return new Values(config, SchemaSecrets.of(schema, budget).all());
+        try {
+            return encoded.isString() ? new String(encoded.binaryValue(), StandardCharsets.UTF_8) : "";
+        } catch (JacksonException e) {
+            throw new IOException("The schema of the Helm release is not valid Base64", e);
+        }
     }
 
     /** Returns the objects and the hooks, except for those that only {@code helm test} runs. */

@@ -67,7 +67,8 @@ final class ObjectRules {
 
     /** Traefik's rules quote paths with backticks, which not all of its versions escape. */
     private static Stream<String> unquotedPaths(JsonNode ingress) {
-        return ingress.at("/spec/rules").findValuesAsString("path").stream()
+        return ingress.at("/spec/rules").findValues("path").stream()
+                .map(path -> path.asString(""))
                 .filter(path -> path.contains("`"))
                 .map(path -> "has a backtick in the path " + path);
     }

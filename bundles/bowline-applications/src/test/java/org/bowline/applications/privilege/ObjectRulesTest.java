@@ -68,7 +68,7 @@ class ObjectRulesTest {
                 "kind: Role, rules: [{apiGroups: [discovery.k8s.io], resources: ['*'], verbs: [create]}]",
                 "kind: Ingress, metadata: {annotations: {traefik.ingress.kubernetes.io/router.priority: '999'}}",
                 "kind: Ingress, metadata: {annotations: {Traefik.ingress.kubernetes.io/router.pathMatcher: Path}}",
-                "kind: Ingress, spec: {rules: [{http: {paths: [{path: '/`) || Host(`other'}]}}]}"
+                "kind: Ingress, spec: {rules: [{http: {paths: [{path: [/a]}, {path: '/`) || Host(`other'}]}}]}"
             })
     void aWayOutOfTheNamespaceIsAPrivilege(String yaml) throws IOException {
         assertThat(ObjectRules.inOwnNamespace(parse(yaml), "shop")).hasSize(1);

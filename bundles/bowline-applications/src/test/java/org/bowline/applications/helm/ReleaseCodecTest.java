@@ -1,0 +1,27 @@
+package org.bowline.applications.helm;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.time.Instant;
+import org.bowline.api.MemoryBudget;
+import org.bowline.applications.model.ReleaseName;
+import org.bowline.base.json.Json;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class ReleaseCodecTest {
+    /** Anyone who can create a Secret can write such a release. Callers skip a release only for an IOException. */
+    @Test
+    void aSchemaThatIsNotBase64MakesTheReleaseUnreadable() throws IOException {
+        var stored = new Releases.Stored(new ReleaseName("shop", "shop"), 1, "deployed", Instant.EPOCH, "uid", "1");
+        ObjectNode release =
+                Json.decode("{\"config\": {}, \"chart\": {\"schema\": \"not base64!\"}}", ObjectNode.class);
+
+        try (MemoryBudget budget = MemoryBudget.open("The release")) {
+            assertThatIOException()
+                    .isThrownBy(() -> ReleaseCodec.toRevision(stored, release, budget))
+                    .withMessageNotContaining("not base64!");
+        }
+    }
+}
