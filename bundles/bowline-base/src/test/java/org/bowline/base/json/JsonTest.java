@@ -47,6 +47,15 @@ class JsonTest {
         }
     }
 
+    record Blob(String name, long size) {}
+
+    @Test
+    void theStrictMapperRejectsAMissingPrimitive() {
+        assertThatThrownBy(() -> Json.checked(() -> StrictJson.MAPPER.readValue("{\"name\": \"a\"}", Blob.class)))
+                .isInstanceOf(MalformedJsonException.class)
+                .hasMessageContaining("size");
+    }
+
     private JsonNode tree(String text) throws IOException {
         return Json.tree(text.getBytes(StandardCharsets.UTF_8), budget);
     }
