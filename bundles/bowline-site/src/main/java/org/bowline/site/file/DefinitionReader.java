@@ -95,7 +95,7 @@ record DefinitionReader(Map<String, String> secrets) {
             List<String> names = texts(value);
             return new Hosts(names, names.size(), false);
         }
-        if (!value.isIntegralNumber() || value.asLong(0) < 0 || value.asLong(0) > MAX_HOSTS) {
+        if (!value.isIntegralNumber() || value.asInt(-1) < 0 || value.asInt(-1) > MAX_HOSTS) {
             throw new SiteFileException(pointer, "expected a number of hosts, or a list of their names");
         }
         return new Hosts(List.of(), value.asInt(0), false);

@@ -57,6 +57,7 @@ class SiteTemplateTest {
             /settings/a/b             | {'variables': {'s': {'type': 'secret'}}, 'settings': {'a': {'b': 'x${s}'}}}
             /kubernetes/controlPlane  | {'kubernetes': {'controlPlane': 2}}
             /kubernetes               | {'kubernetes': {'controlPlane': ['a'], 'workers': ['a']}}
+            /kubernetes/workers       | {'kubernetes': {'controlPlane': 1, 'workers': 18446744073709551616}}
             /applications/1           | {'applications': [{'name': 'a'}, {'name': 'a', 'namespace': 'a'}]}
             /firewall                 | {'firewall': true}
             """)
