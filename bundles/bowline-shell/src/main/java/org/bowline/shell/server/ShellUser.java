@@ -58,6 +58,9 @@ record ShellUser(
         try {
             return Subject.callAs(new Subject(true, ADMIN, Set.of(), Set.of()), action);
         } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException bug) {
+                throw bug; // the caller would take an IOException for a client that has disconnected
+            }
             throw new IOException("the shell session could not be opened", e.getCause());
         }
     }
