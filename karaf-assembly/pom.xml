@@ -132,7 +132,7 @@
                 <delete includeemptydirs="true">
                   <fileset dir="${home}" includes="deploy/**,data/**,instances/**,lib/endorsed/**,lib/ext/**,lib/README,lib/boot/README,lib/boot/org.apache.karaf.specs.activator-*.jar" />
                   <fileset dir="${home}/bin" />
-                  <fileset dir="${home}/system" includes="org/eclipse/platform/**,org/ops4j/pax/logging/pax-logging-logback/**" />
+                  <fileset dir="${home}/system" includes="org/eclipse/platform/**,org/jline/jline/3.*/**,org/ops4j/pax/logging/pax-logging-logback/**" />
                   <fileset dir="${home}/etc" includes="bowline.yaml,org.apache.karaf.kar.cfg,org.apache.felix.fileinstall-deploy.cfg,equinox-debug.properties,all.policy,keys.properties,org.apache.karaf.features.repos.cfg,jmx.acl.*.cfg" />
                 </delete>
                 <mkdir dir="${home}/lib/bowline" />
