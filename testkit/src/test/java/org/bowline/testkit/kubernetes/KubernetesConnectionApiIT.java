@@ -227,23 +227,27 @@ class KubernetesConnectionApiIT {
 
     @Test
     void aClosedConnectionLeavesNoThread() throws IOException {
-        List<Thread> started = openAndClose();
+        List<Long> started = openAndClose();
 
         assertThat(started).hasSize(2);
         await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             System.gc(); // the connection leaves its HTTP client to the garbage collector
-            assertThat(started).noneMatch(Thread::isAlive);
+            assertThat(Thread.getAllStackTraces().keySet()).noneMatch(thread -> started.contains(thread.threadId()));
         });
     }
 
-    /** Returns the connection's threads, except those of its pools, which exit when idle. */
-    private static List<Thread> openAndClose() throws IOException {
+    /**
+     * Returns the ids of the connection's threads, except those of its pools, which exit when idle. A thread itself
+     * would keep its task, and so the connection, from being collected.
+     */
+    private static List<Long> openAndClose() throws IOException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (KubernetesConnection connection = KubernetesConnection.open(SERVER.kubeconfig(), () -> {})) {
             await().dontCatchUncaughtExceptions().atMost(TIMEOUT).until(connection::state, Optional::isPresent);
             return Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> !before.contains(thread))
                     .filter(thread -> thread.getName().matches("bowline-kubernetes-cache|.*SelectorManager"))
+                    .map(Thread::threadId)
                     .toList();
         }
     }
