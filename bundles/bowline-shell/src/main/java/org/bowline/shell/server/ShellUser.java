@@ -38,12 +38,13 @@ record ShellUser(
         Consumer<RefusedException> onForbidden,
         ServiceLookup services) {
     private static final String NAME = "local";
-    private static final Set<Principal> ADMIN = Set.of(
+    private static final Set<Principal> ADMIN_ROLES = Set.of(
             new UserPrincipal(NAME),
             new RolePrincipal("admin"),
             new RolePrincipal("manager"),
             new RolePrincipal("viewer"),
             new RolePrincipal("systembundles"));
+    private static final Subject ADMIN = new Subject(true, ADMIN_ROLES, Set.of(), Set.of());
 
     static ShellUser at(SocketChannel socket, ServiceLookup services) throws IOException {
         String user = socket.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
@@ -56,13 +57,18 @@ record ShellUser(
      */
     static <T> T asAdmin(Callable<T> action) throws IOException {
         try {
-            return Subject.callAs(new Subject(true, ADMIN, Set.of(), Set.of()), action);
+            return Subject.callAs(ADMIN, action);
         } catch (CompletionException e) {
             if (e.getCause() instanceof RuntimeException bug) {
                 throw bug; // the caller would take an IOException for a client that has disconnected
             }
             throw new IOException("the shell session could not be opened", e.getCause());
         }
+    }
+
+    /** Runs a session with the same roles, without which Karaf hides its own commands. Returns the exit code. */
+    static int runAsAdmin(ClientSession session) {
+        return Subject.callAs(ADMIN, session::run);
     }
 
     /** Audits a non-interactive command line. Records only the command names, never the arguments. */
