@@ -101,7 +101,10 @@ class StockKarafSlowIT {
     private static Process start(Path karaf) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(karaf.resolve("bin/karaf").toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("EXTRA_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx384m");
+        builder.environment()
+                .put(
+                        "JAVA_OPTS",
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx384m -Djava.util.concurrent.ForkJoinPool.common.parallelism=16");
         Process process = builder.redirectErrorStream(true)
                 .redirectOutput(Redirect.to(karaf.resolve("console.log").toFile()))
                 .start();
