@@ -73,6 +73,8 @@ class StockKarafSlowIT {
         Path karaf = TestAgents.fresh("karaf");
         ExternalProgram.run(
                 "tar", "-xzf", "target/apache-karaf.tar.gz", "--strip-components=1", "-C", karaf.toString());
+        Path startup = karaf.resolve("etc/startup.properties");
+        Files.writeString(startup, Files.readString(startup).replaceAll(".*eventadmin.*\n", ""));
         for (String file : List.of("config.properties", "org.apache.karaf.features.xml")) {
             Path copy = karaf.resolve("etc").resolve(file);
             Files.copy(TestAgents.home().resolve("etc").resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
