@@ -79,10 +79,15 @@ class StockKarafSlowIT {
             Path copy = karaf.resolve("etc").resolve(file);
             Files.copy(TestAgents.home().resolve("etc").resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
         }
+        Path features = karaf.resolve("etc/org.apache.karaf.features.cfg");
+        String repository = "mvn:org.bowline/bowline-features/" + TestAgents.product() + "/xml/features";
+        Files.writeString(
+                features,
+                Files.readString(features).replaceFirst("(?m)^featuresRepositories = ", "$0" + repository + ", "));
         append(
                 karaf,
                 "org.apache.karaf.features.cfg",
-                "featuresBoot = framework, log, eventadmin, shell, bundle, feature");
+                "featuresBoot = framework, log, eventadmin, shell, bundle, bowline");
         append(
                 karaf,
                 "org.ops4j.pax.url.mvn.cfg",
@@ -99,7 +104,7 @@ class StockKarafSlowIT {
         Files.writeString(karaf.resolve("etc").resolve(file), "\n" + line + "\n", StandardOpenOption.APPEND);
     }
 
-    /** Types the two installation commands into Karaf's console, and leaves it open. */
+    /** Starts Karaf, and leaves its console open. */
     private static Process start(Path karaf) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(karaf.resolve("bin/karaf").toString());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -107,13 +112,8 @@ class StockKarafSlowIT {
                 .put(
                         "JAVA_OPTS",
                         "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx384m -Djava.util.concurrent.ForkJoinPool.common.parallelism=16");
-        Process process = builder.redirectErrorStream(true)
+        return builder.redirectErrorStream(true)
                 .redirectOutput(Redirect.to(karaf.resolve("console.log").toFile()))
                 .start();
-        process.outputWriter()
-                .append("feature:repo-add mvn:org.bowline/bowline-features/" + TestAgents.product()
-                        + "/xml/features\nfeature:install bowline\n")
-                .flush();
-        return process;
     }
 }
