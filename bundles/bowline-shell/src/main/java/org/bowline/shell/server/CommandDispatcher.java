@@ -19,11 +19,15 @@ import org.jspecify.annotations.Nullable;
 record CommandDispatcher(Session session, ModuleCommands commands, ClientSession client) {
     /** Binds the names that are known now. Karaf itself runs commands that are registered later in the session. */
     void bind() {
-        session.put("help", help());
-        session.put("*:" + ModuleCommands.STATUS, (Function) this::status);
-        commands.names().forEach(name -> session.put(name, function(name)));
-        commands.scopes().forEach(scope -> session.put("*:" + scope, function(scope)));
-        session.put("default", (Function) this::refuse); // gogo calls it for an unknown command
+        bind("help", help());
+        bind("*:" + ModuleCommands.STATUS, this::status);
+        commands.names().forEach(name -> bind(name, function(name)));
+        commands.scopes().forEach(scope -> bind("*:" + scope, function(scope)));
+        bind("default", this::refuse); // gogo calls it for an unknown command
+    }
+
+    private void bind(String name, Function function) {
+        session.put(name, ShellUser.withAdminRoles(function));
     }
 
     /** In a subshell, {@code status} keeps meaning that subshell's command. */

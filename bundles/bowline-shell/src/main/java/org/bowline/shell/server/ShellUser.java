@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import jdk.net.ExtendedSocketOptions;
+import org.apache.felix.service.command.Function;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.apache.karaf.jaas.boot.principal.UserPrincipal;
 import org.bowline.api.Actor;
@@ -69,6 +70,17 @@ record ShellUser(
     /** Runs a session with the same roles, without which Karaf hides its own commands. Returns the exit code. */
     static int runAsAdmin(ClientSession session) {
         return Subject.callAs(ADMIN, session::run);
+    }
+
+    /** Gives the same roles to a function, which gogo calls on a thread of its own. */
+    static Function withAdminRoles(Function function) {
+        return (shell, arguments) -> {
+            try {
+                return Subject.callAs(ADMIN, () -> function.execute(shell, arguments));
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof Exception cause ? cause : e;
+            }
+        };
     }
 
     /** Audits a non-interactive command line. Records only the command names, never the arguments. */

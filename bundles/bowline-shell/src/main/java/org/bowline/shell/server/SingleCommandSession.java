@@ -176,7 +176,7 @@ final class SingleCommandSession implements ClientSession {
                 idle.release();
             }
         };
-        session.put(REMOTE_COMMAND, tracked);
+        session.put(REMOTE_COMMAND, ShellUser.withAdminRoles(tracked));
         return execute(REMOTE_COMMAND);
     }
 
