@@ -190,6 +190,9 @@ class LinkIT {
         assertThat(Shell.run(c, "", "link:stop", "-y").exitCode()).isEqualTo(5);
         assertThat(Shell.run(b, "", "content:list").exitCode()).isZero();
         assertThat(Shell.run(b, "", "bundle:list").exitCode()).isZero();
+        // Karaf hides its commands from threads without roles. These two read its registry on different threads.
+        assertThat(Shell.run(b, "", "help", "--all").output()).contains("bundle:list");
+        assertThat(Shell.run(b, "", "shell:history").errors()).contains("needs a terminal");
         assertThat(Shell.run(b, "", "bundle:install", "file:/x.jar").exitCode()).isEqualTo(127);
         assertThat(Shell.run(b, "", "bundle:uninstall", "1").exitCode()).isEqualTo(127);
     }

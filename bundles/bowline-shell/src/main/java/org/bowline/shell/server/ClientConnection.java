@@ -96,7 +96,7 @@ final class ClientConnection implements Closeable {
         threads.add(NamedThreads.start("bowline-shell-run", () -> {
             int code = 1;
             try {
-                code = ShellUser.runAsAdmin(started);
+                code = ShellUser.asAdmin(started::run);
             } finally {
                 writer.end("", code);
             }

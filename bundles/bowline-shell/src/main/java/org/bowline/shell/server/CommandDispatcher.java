@@ -27,7 +27,7 @@ record CommandDispatcher(Session session, ModuleCommands commands, ClientSession
     }
 
     private void bind(String name, Function function) {
-        session.put(name, ShellUser.withAdminRoles(function));
+        session.put(name, (Function) (shell, arguments) -> ShellUser.asAdmin(() -> function.execute(shell, arguments)));
     }
 
     /** In a subshell, {@code status} keeps meaning that subshell's command. */

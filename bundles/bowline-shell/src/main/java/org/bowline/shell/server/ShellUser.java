@@ -1,16 +1,16 @@
 package org.bowline.shell.server;
 
 import java.io.IOException;
+import java.lang.ScopedValue.CallableOp;
 import java.nio.channels.SocketChannel;
 import java.security.Principal;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import jdk.net.ExtendedSocketOptions;
-import org.apache.felix.service.command.Function;
 import org.apache.karaf.jaas.boot.principal.RolePrincipal;
 import org.apache.karaf.jaas.boot.principal.UserPrincipal;
 import org.bowline.api.Actor;
@@ -18,6 +18,7 @@ import org.bowline.api.RefusedException;
 import org.bowline.api.audit.AuditEvent;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ServiceLookup;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The user of a shell session. A local user owns the agent's files, so has admin rights without signing in.
@@ -53,34 +54,17 @@ record ShellUser(
     }
 
     /**
-     * Runs an action with Karaf's admin roles. A Karaf session that the action creates keeps these roles, but new
-     * threads do not inherit them. Bowline's commands ignore these roles and check {@link #role} instead.
+     * Runs an action with Karaf's admin roles, and throws what the action throws. A Karaf session that the action
+     * creates runs its commands with these roles. Karaf's registry, however, hides commands according to the roles of
+     * the calling thread, and new threads have none. Bowline's commands ignore these roles and check {@link #role}.
      */
-    static <T> T asAdmin(Callable<T> action) throws IOException {
+    @SuppressWarnings("unchecked") // the cause is X or an unchecked exception, and both pass the erased cast
+    static <T extends @Nullable Object, X extends Exception> T asAdmin(CallableOp<T, X> action) throws X {
         try {
-            return Subject.callAs(ADMIN, action);
+            return Subject.callAs(ADMIN, action::call);
         } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException bug) {
-                throw bug; // the caller would take an IOException for a client that has disconnected
-            }
-            throw new IOException("the shell session could not be opened", e.getCause());
+            throw (X) Objects.requireNonNull(e.getCause());
         }
-    }
-
-    /** Runs a session with the same roles, without which Karaf hides its own commands. Returns the exit code. */
-    static int runAsAdmin(ClientSession session) {
-        return Subject.callAs(ADMIN, session::run);
-    }
-
-    /** Gives the same roles to a function, which gogo calls on a thread of its own. */
-    static Function withAdminRoles(Function function) {
-        return (shell, arguments) -> {
-            try {
-                return Subject.callAs(ADMIN, () -> function.execute(shell, arguments));
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof Exception cause ? cause : e;
-            }
-        };
     }
 
     /** Audits a non-interactive command line. Records only the command names, never the arguments. */

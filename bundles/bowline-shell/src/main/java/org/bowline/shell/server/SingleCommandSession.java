@@ -171,12 +171,12 @@ final class SingleCommandSession implements ClientSession {
                 throw new ClientGoneException();
             }
             try {
-                return function.execute(same, arguments);
+                return ShellUser.asAdmin(() -> function.execute(same, arguments));
             } finally {
                 idle.release();
             }
         };
-        session.put(REMOTE_COMMAND, ShellUser.withAdminRoles(tracked));
+        session.put(REMOTE_COMMAND, tracked);
         return execute(REMOTE_COMMAND);
     }
 
