@@ -72,7 +72,7 @@ final class MemorySlice<T> implements Slice<T> {
 
     private Entry<T> parse(MemoryReplicatedState.Stored stored) {
         try {
-            T value = Json.decode(stored.value(), type);
+            T value = Json.read(stored.value(), type);
             return new Entry<>(value, stored.revision(), stored.actor(), stored.host(), stored.time());
         } catch (IOException e) {
             throw new UncheckedIOException("slice " + name + " contains a value that is not an instance of " + type, e);

@@ -16,8 +16,8 @@ class FuzzTest {
     record Person(String name, int age) {}
 
     private static Object person(byte[] message) throws IOException {
-        Person person = Json.decode(message, Person.class);
-        if (person == null || person.name() == null) {
+        Person person = Json.read(message, Person.class);
+        if (person.name() == null) {
             throw new IOException("nobody");
         }
         return person;

@@ -74,7 +74,7 @@ final class BackupParts {
     BackupParts(Path data) throws IOException {
         this.data = data;
         this.file = new StateFile(data.resolve("backup/parts.json"));
-        file.readOrDelete(bytes -> Map.copyOf(Json.decode(bytes, Stored.class).parts()))
+        file.readOrDelete(bytes -> Map.copyOf(Json.read(bytes, Stored.class).parts()))
                 .ifPresent(known::putAll);
     }
 

@@ -143,7 +143,7 @@ public final class Backups {
     void start() {
         try {
             new StateFile(folder.resolve("done"))
-                    .readOrDelete(bytes -> Json.decode(bytes, AuditEvent.class))
+                    .readOrDelete(bytes -> Json.read(bytes, AuditEvent.class))
                     .ifPresent(audit::record);
             if (!isReady()) {
                 AtomicFiles.deleteTree(folder);

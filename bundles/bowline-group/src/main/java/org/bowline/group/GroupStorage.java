@@ -40,7 +40,7 @@ final class GroupStorage {
      */
     Optional<CurrentGroup> read() throws IOException {
         Files.createDirectories(directory);
-        return current.read(bytes -> Json.decode(bytes, CurrentGroup.class));
+        return current.read(bytes -> Json.read(bytes, CurrentGroup.class));
     }
 
     /** Replaces {@code current} atomically and syncs it to disk. */

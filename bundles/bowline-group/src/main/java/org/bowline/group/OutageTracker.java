@@ -83,7 +83,7 @@ final class OutageTracker {
     /** Loads the data saved by the previous run. Called when the agent starts. */
     void resume(CurrentGroup current) throws IOException {
         saved = contactsFile
-                .readOrDelete(bytes -> Json.decode(bytes, Contacts.class))
+                .readOrDelete(bytes -> Json.read(bytes, Contacts.class))
                 .orElse(NONE);
         Contacts before = saved.group().equals(current.group()) ? saved : NONE;
         updatedAt = nanos.getAsLong();

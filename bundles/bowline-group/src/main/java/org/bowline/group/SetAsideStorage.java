@@ -132,7 +132,7 @@ final class SetAsideStorage {
         String id = id(file);
         try {
             Optional<SetAsideChanges> aside =
-                    new StateFile(file).read(bytes -> Json.decode(bytes, SetAsideChanges.class));
+                    new StateFile(file).read(bytes -> Json.read(bytes, SetAsideChanges.class));
             if (aside.isPresent() && aside.get().id().equals(id)) {
                 unreadable.remove(file);
                 return aside.get();

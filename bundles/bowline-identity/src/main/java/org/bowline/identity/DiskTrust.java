@@ -51,8 +51,8 @@ public final class DiskTrust implements Trust {
      */
     public DiskTrust(Path data, Identity identity) throws IOException {
         file = IdentityFolder.file(data, FILE);
-        Optional<Map<HostId, TrustedHost>> stored = file.readOrDelete(
-                bytes -> byId(Json.decode(bytes, Members.class).members()));
+        Optional<Map<HostId, TrustedHost>> stored =
+                file.readOrDelete(bytes -> byId(Json.read(bytes, Members.class).members()));
         members = stored.orElseGet(() -> byId(List.of(self(identity))));
     }
 

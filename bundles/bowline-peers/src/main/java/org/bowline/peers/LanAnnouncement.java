@@ -67,7 +67,7 @@ record LanAnnouncement(HostId host, List<InetAddress> addresses) {
             datagram.get(json);
             byte[] signature = new byte[datagram.remaining()];
             datagram.get(signature);
-            Content content = Json.decode(json, Content.class);
+            Content content = Json.read(json, Content.class);
             Optional<TrustedHost> host = desired.apply(content.host());
             return host.isPresent() && content.host().hasSigned(host.get().key(), withPurpose(json), signature)
                     ? Optional.of(new LanAnnouncement(content.host(), addresses(content)))

@@ -191,7 +191,7 @@ public record PackageFile(Path path) {
                 if (blob.mediaType().equals(Chart.LAYER_TYPE)) {
                     Files.copy(reader.content(), chart, StandardCopyOption.REPLACE_EXISTING);
                 } else if (IMAGE_CONFIGS.contains(blob.mediaType())) {
-                    JsonNode config = Json.decode(reader.content().readNBytes(StrictJson.MAX_SIZE), JsonNode.class);
+                    JsonNode config = Json.read(reader.content().readNBytes(StrictJson.MAX_SIZE), JsonNode.class);
                     architectures.add(config.path("architecture").asString(""));
                 }
             }

@@ -16,7 +16,7 @@ class ReleaseCodecTest {
     void aSchemaThatIsNotBase64MakesTheReleaseUnreadable() throws IOException {
         var stored = new Releases.Stored(new ReleaseName("shop", "shop"), 1, "deployed", Instant.EPOCH, "uid", "1");
         ObjectNode release =
-                Json.decode("{\"config\": {}, \"chart\": {\"schema\": \"not base64!\"}}", ObjectNode.class);
+                Json.MAPPER.readValue("{\"config\": {}, \"chart\": {\"schema\": \"not base64!\"}}", ObjectNode.class);
 
         try (MemoryBudget budget = MemoryBudget.open("The release")) {
             assertThatIOException()

@@ -143,7 +143,7 @@ public final class AuditHeads {
     /** Loads the saved heads. If the file is corrupt, heads are collected again from presence. */
     public synchronized void load() {
         try {
-            heads = file.readOrDelete(bytes -> Json.decode(bytes, Stored.class).heads())
+            heads = file.readOrDelete(bytes -> Json.read(bytes, Stored.class).heads())
                     .orElse(heads);
         } catch (IOException e) {
             LOG.warn("Could not load the saved audit heads; collecting them again", e);

@@ -63,11 +63,7 @@ public final class Json {
 
     /** Parses untrusted JSON that must not be null; see {@link #read(byte[], ObjectReader, MemoryBudget)}. */
     public static <T> T read(byte[] json, Class<T> type, MemoryBudget budget) throws IOException {
-        Object value = read(json, MAPPER.readerFor(type), budget);
-        if (value == null) {
-            throw new MalformedJsonException("the JSON document is null");
-        }
-        return type.cast(value);
+        return nonNull(read(json, MAPPER.readerFor(type), budget), type);
     }
 
     /**
@@ -135,22 +131,7 @@ public final class Json {
         if (failure instanceof JacksonIOException && failure.getCause() instanceof IOException stream) {
             return stream;
         }
-        return new MalformedJsonException(failure);
-    }
-
-    /**
-     * Parses a document whose size is known to be reasonable, such as a file that the agent wrote.
-     *
-     * @return null if the document is {@code null}
-     * @throws MalformedJsonException if the document is invalid
-     */
-    public static <T> T decode(byte[] json, Class<T> type) throws IOException {
-        return checked(() -> MAPPER.readValue(json, type));
-    }
-
-    /** Like {@link #decode(byte[], Class)}, for a string. */
-    public static <T> T decode(String json, Class<T> type) throws IOException {
-        return checked(() -> MAPPER.readValue(json, type));
+        return new MalformedJsonException(failure.getMessage(), failure);
     }
 
     /** Serialises a value that is known to be serialisable, such as a record of strings and numbers. */
@@ -159,21 +140,26 @@ public final class Json {
     }
 
     /**
-     * Parses a message from another host.
+     * Parses a document whose size the caller has limited, such as a message from another host or a file that the agent
+     * wrote.
      *
-     * @throws IOException if the message is null or is not of the given type; the exception does not quote the input
+     * @throws MalformedJsonException if the document is null or is not of the given type; the message does not quote it
      */
     public static <T> T read(byte[] json, Class<T> type) throws IOException {
         try {
             ObjectReader reader = MAPPER.readerFor(type);
             Object value = json.length > MAX_SHARED_NAMES ? readWithOwnNames(json, reader) : reader.readValue(json);
-            if (value == null) {
-                throw new IOException("the peer's message is null");
-            }
-            return type.cast(value);
+            return nonNull(value, type);
         } catch (JacksonException e) {
-            throw new IOException("the peer's message cannot be parsed", e);
+            throw new MalformedJsonException("the JSON document cannot be parsed as " + type.getSimpleName(), e);
         }
+    }
+
+    private static <T> T nonNull(@Nullable Object value, Class<T> type) throws MalformedJsonException {
+        if (value == null) {
+            throw new MalformedJsonException("the JSON document is null");
+        }
+        return type.cast(value);
     }
 
     /**

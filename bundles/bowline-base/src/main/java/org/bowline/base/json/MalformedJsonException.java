@@ -11,7 +11,7 @@ public final class MalformedJsonException extends IOException {
         super(message);
     }
 
-    MalformedJsonException(JacksonException cause) {
-        super(cause.getMessage(), cause);
+    MalformedJsonException(String message, JacksonException cause) {
+        super(message, cause);
     }
 }

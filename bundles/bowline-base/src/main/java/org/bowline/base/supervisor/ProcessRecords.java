@@ -83,7 +83,7 @@ final class ProcessRecords {
      */
     private static <T> Optional<T> read(Path record, Class<T> type) throws IOException {
         try {
-            return Optional.of(Json.decode(Files.readAllBytes(record), type));
+            return Optional.of(Json.read(Files.readAllBytes(record), type));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (MalformedJsonException e) {

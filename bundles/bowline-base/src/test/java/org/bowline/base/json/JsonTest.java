@@ -50,6 +50,15 @@ class JsonTest {
     record Blob(String name, long size) {}
 
     @Test
+    void aDocumentThatIsNullOrOfAnotherTypeIsRejectedWithoutQuotingIt() {
+        for (String text : List.of("null", "", "{\"size\": \"secret\"}")) {
+            assertThatThrownBy(() -> Json.read(text.getBytes(StandardCharsets.UTF_8), Blob.class))
+                    .isInstanceOf(MalformedJsonException.class)
+                    .hasMessageNotContaining("secret");
+        }
+    }
+
+    @Test
     void theStrictMapperRejectsAMissingPrimitive() {
         assertThatThrownBy(() -> Json.checked(() -> StrictJson.MAPPER.readValue("{\"name\": \"a\"}", Blob.class)))
                 .isInstanceOf(MalformedJsonException.class)

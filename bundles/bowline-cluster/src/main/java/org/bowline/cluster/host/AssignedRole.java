@@ -33,7 +33,7 @@ record AssignedRole(
         int secret) {
 
     static Optional<AssignedRole> read(StateFile file) throws IOException {
-        return file.readOrSetAside(bytes -> Json.decode(bytes, AssignedRole.class));
+        return file.readOrSetAside(bytes -> Json.read(bytes, AssignedRole.class));
     }
 
     void write(StateFile file) throws IOException {

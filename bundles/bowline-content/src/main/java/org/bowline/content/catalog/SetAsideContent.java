@@ -58,7 +58,7 @@ public record SetAsideContent(Set<String> ids, boolean complete, Map<Digest, Ite
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(Json.decode(value, CatalogItem.class))
+            return Optional.of(Json.read(value, CatalogItem.class))
                     .filter(item -> item.digest() != null && item.name() != null);
         } catch (IOException e) {
             LOG.debug("Cannot read the set-aside content item {}", put.key(), e);

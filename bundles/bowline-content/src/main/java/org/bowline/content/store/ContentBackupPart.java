@@ -139,7 +139,7 @@ public final class ContentBackupPart implements BackupPart {
     }
 
     private static String digest(byte[] json) throws IOException {
-        ContentReference reference = Json.decode(json, ContentReference.class);
+        ContentReference reference = Json.read(json, ContentReference.class);
         CatalogItem item = reference.item();
         Objects.requireNonNull(reference.group(), "group");
         Objects.requireNonNull(item.name(), "name");

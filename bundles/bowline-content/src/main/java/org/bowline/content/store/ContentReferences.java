@@ -49,7 +49,7 @@ public final class ContentReferences<T> {
 
     private void load(Path file, Class<T> type) {
         try {
-            all.put(Digests.from(file), Json.decode(Files.readAllBytes(file), type));
+            all.put(Digests.from(file), Json.read(Files.readAllBytes(file), type));
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("Cannot read {}; the content will be fetched again if it is still in the catalog", file, e);
         }

@@ -50,7 +50,7 @@ final class UploadFiles {
     Optional<UploadDescription> description() throws IOException {
         Path file = directory.resolve("upload.json");
         return Files.exists(file)
-                ? Optional.of(Json.decode(Files.readAllBytes(file), UploadDescription.class))
+                ? Optional.of(Json.read(Files.readAllBytes(file), UploadDescription.class))
                 : Optional.empty();
     }
 

@@ -114,7 +114,7 @@ public final class KubernetesBackupPart implements BackupPart {
             throw new NotReadyException("The site restore is waiting for this host to take over");
         }
         // With a new cluster secret, the backup's keys are never accepted. They may have been replaced since.
-        KeyRing saved = Json.decode(Files.readAllBytes(directory.resolve(KEYS)), KeyRing.class);
+        KeyRing saved = Json.read(Files.readAllBytes(directory.resolve(KEYS)), KeyRing.class);
         keys.restore(saved.finalFor(spec.secretHash()));
         if (Files.exists(directory.resolve(POD_ADDRESS))) {
             Files.createDirectories(paths.lastPodAddress().getParent());

@@ -67,7 +67,7 @@ public final class ProcessDriver implements RoleDriver {
         providers = new ProviderStore(store, folder.resolve("providers"));
         supervisor = new ProcessSupervisor(folder.resolve("run"), limits);
         nodeFile = new StateFile(folder.resolve("node.json"));
-        node = nodeFile.readOrDelete(bytes -> Json.decode(bytes, NodeRecord.class));
+        node = nodeFile.readOrDelete(bytes -> Json.read(bytes, NodeRecord.class));
     }
 
     /** Leaves the process running if this module or the whole agent is being updated. */

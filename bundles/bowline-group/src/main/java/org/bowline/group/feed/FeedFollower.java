@@ -131,7 +131,7 @@ public final class FeedFollower implements Closeable {
             for (Optional<FeedFrame> frame = FeedFrame.read(open); frame.isPresent(); frame = FeedFrame.read(open)) {
                 FeedFrame next = frame.get();
                 if (next.kind() == FeedFrame.REFUSED) {
-                    refused(voter, Json.decode(next.payload(), Refused.class));
+                    refused(voter, Json.read(next.payload(), Refused.class));
                     return false;
                 }
                 if (!fed) {

@@ -74,10 +74,7 @@ public final class FeedServer implements ProtocolHandler {
         channel.readTimeout(HELLO_TIMEOUT);
         FeedFrame first =
                 FeedFrame.readHello(channel).orElseThrow(() -> new IOException("the follower did not send a hello"));
-        Hello hello = Json.decode(first.payload(), Hello.class);
-        if (hello == null) {
-            throw new IOException("the follower sent an empty hello");
-        }
+        Hello hello = Json.read(first.payload(), Hello.class);
         Source now = source.get();
         OutputStream out = new BufferedOutputStream(channel.output(), 16 << 10);
         Optional<Refused> refused = refuse(channel.peer(), hello, now);

@@ -105,7 +105,7 @@ public final class SnapshotCodec {
     private static GroupState read(InputStream in, int maxLines, Predicate<Line> kept) throws IOException {
         MessageDigest digest = Sha256.digest();
         byte[] bytes = line(in);
-        Head head = Json.decode(bytes, Head.class);
+        Head head = Json.read(bytes, Head.class);
         if (!FORMAT.equals(head.format()) || head.version() != VERSION) {
             throw new IOException("this release does not support state format version " + head.version());
         }
@@ -119,7 +119,7 @@ public final class SnapshotCodec {
             digest.update(bytes);
             digest.update((byte) '\n');
             bytes = line(in);
-            Line line = Json.decode(bytes, Line.class);
+            Line line = Json.read(bytes, Line.class);
             if (line.lines() != null) {
                 String found = Sha256.hex(digest);
                 if (line.lines() != count || !found.equals(line.sha256())) {

@@ -126,7 +126,7 @@ public final class HostFactsUpdater {
 
     private void describe(Member member, byte[] reported) {
         try {
-            HostFacts facts = Json.decode(reported, HostFacts.class);
+            HostFacts facts = Json.read(reported, HostFacts.class);
             boolean valid = LinkRules.isValid(facts) && !facts.endpoints().isEmpty();
             if (valid && !facts.equals(member.facts())) {
                 if (isTooSoon(member.id())) {

@@ -28,6 +28,6 @@ public final class SettingsBackupPart implements BackupPart {
 
     @Override
     public void prepareRestore(Path directory, HostId host) throws IOException {
-        new StateFile(directory.resolve("host.json")).read(bytes -> Json.decode(bytes, HostSettingStore.Content.class));
+        new StateFile(directory.resolve("host.json")).read(bytes -> Json.read(bytes, HostSettingStore.Content.class));
     }
 }

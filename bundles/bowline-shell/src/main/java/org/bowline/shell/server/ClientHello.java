@@ -54,7 +54,7 @@ record ClientHello(
         if (frame.type() != ShellFrame.HELLO) {
             throw new IOException("expected a hello frame from the client, but got " + frame.type());
         }
-        return Json.decode(frame.bytes(), ClientHello.class);
+        return Json.read(frame.bytes(), ClientHello.class);
     }
 
     /** Whether the client requests an interactive session rather than a single command. */

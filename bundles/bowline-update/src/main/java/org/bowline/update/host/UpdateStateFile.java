@@ -36,7 +36,7 @@ record UpdateStateFile(long count, @Nullable UpdateAttempt last, DesiredReleases
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
             try {
-                return Json.decode(Files.readAllBytes(file), UpdateStateFile.class);
+                return Json.read(Files.readAllBytes(file), UpdateStateFile.class);
             } catch (MalformedJsonException e) {
                 LOG.warn("Cannot read {}; discarding this host's update history", file, e);
             }

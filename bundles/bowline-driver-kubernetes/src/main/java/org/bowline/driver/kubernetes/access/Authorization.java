@@ -98,7 +98,7 @@ public final class Authorization {
         GroupView view = group.view();
         Seen current = new Seen(view.id(), store.revision(), store.read(cluster), List.of());
         if (seen == null) {
-            seen = file.readOrDelete(bytes -> Json.decode(bytes, Seen.class)).orElse(current);
+            seen = file.readOrDelete(bytes -> Json.read(bytes, Seen.class)).orElse(current);
         }
         boolean older = current.group().equals(seen.group()) && current.revision() < seen.revision();
         if (view.hasState() && !older) {

@@ -47,7 +47,7 @@ record LocalContainer(long pid, long started) {
                 List.of("io.kubernetes.cri.sandbox-namespace=kube-system", "io.kubernetes.cri.container-name=" + name);
         for (Path directory : FileTree.children(NodePaths.RUNC)) {
             try {
-                State container = Json.decode(Files.readAllBytes(directory.resolve("state.json")), State.class);
+                State container = Json.read(Files.readAllBytes(directory.resolve("state.json")), State.class);
                 List<String> labels = container.config().labels();
                 LocalContainer found = new LocalContainer(container.pid(), container.started());
                 if (labels != null && labels.containsAll(wanted) && found.isRunning()) {

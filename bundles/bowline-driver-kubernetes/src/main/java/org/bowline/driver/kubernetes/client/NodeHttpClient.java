@@ -173,7 +173,7 @@ public final class NodeHttpClient implements Closeable {
 
     private static <T> T parse(Response response, Class<T> type) throws IOException {
         if (response.statusCode() == 200) {
-            return Json.decode(response.body(), type);
+            return Json.read(response.body().getBytes(StandardCharsets.UTF_8), type);
         }
         throw new IOException(Json.parse(response.body(), Failure.class)
                 .map(Failure::message)

@@ -87,12 +87,12 @@ public final class HostPorts {
         if (!file.getFileName().toString().startsWith("bowline-")) {
             return Optional.empty();
         }
-        return Optional.of(Json.decode(Files.readAllBytes(file), Attachment.class))
+        return Optional.of(Json.read(Files.readAllBytes(file), Attachment.class))
                 .filter(pod -> pod.capabilityArgs().containsKey("portMappings") && Files.exists(Path.of(pod.netns())));
     }
 
     private static void add(NodePaths paths, Attachment pod, String conditions) throws IOException {
-        Network network = Json.decode(pod.config(), Network.class);
+        Network network = Json.read(pod.config(), Network.class);
         for (Map<String, Object> plugin : network.plugins()) {
             if ("portmap".equals(plugin.get("type"))) {
                 Map<String, Object> input = new HashMap<>(plugin);

@@ -58,7 +58,7 @@ public record Bundles(ContentStore store, Function<Digest, List<Image>> catalog,
     public SystemImages images(Digest content) throws IOException {
         Path unpacked = directory(content).resolve(IMAGES);
         return Files.exists(unpacked)
-                ? Json.decode(Files.readAllBytes(unpacked), SystemImages.class)
+                ? Json.read(Files.readAllBytes(unpacked), SystemImages.class)
                 : SystemImages.of(read(content), catalog.apply(content));
     }
 

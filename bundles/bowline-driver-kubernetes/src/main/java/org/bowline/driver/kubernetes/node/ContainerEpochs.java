@@ -39,6 +39,6 @@ final class ContainerEpochs {
 
     /** Returns the epochs, oldest first. */
     private List<Long> read() throws IOException {
-        return Files.exists(file) ? List.of(Json.decode(Files.readAllBytes(file), Long[].class)) : List.of();
+        return Files.exists(file) ? List.of(Json.read(Files.readAllBytes(file), Long[].class)) : List.of();
     }
 }

@@ -80,7 +80,7 @@ record ContainerRuntime(NodePaths paths) {
         List<Long> pids = new ArrayList<>();
         for (Path container : FileTree.children(NodePaths.RUNC)) {
             try {
-                InitProcess init = Json.decode(Files.readAllBytes(container.resolve("state.json")), InitProcess.class);
+                InitProcess init = Json.read(Files.readAllBytes(container.resolve("state.json")), InitProcess.class);
                 ProcessTable.row(init.pid())
                         .filter(row -> row.started() == init.started())
                         .ifPresent(row -> pids.add(row.pid()));

@@ -96,7 +96,7 @@ final class EtcdMember {
         attempts = data.resolveSibling("etcd.restored");
         stateFile = new StateFile(paths.node().resolve("etcd.json"));
         state = stateFile
-                .read(bytes -> Json.decode(bytes, State.class))
+                .read(bytes -> Json.read(bytes, State.class))
                 .orElse(new State(0, false, false, List.of(), null));
     }
 

@@ -74,7 +74,7 @@ final class FlagRollout {
         this.nanos = nanos;
         database = paths.etcd().resolve(EtcdMember.DATABASE);
         file = new StateFile(paths.node().resolve("flags.json"));
-        state = file.readOrSetAside(bytes -> Json.decode(bytes, State.class))
+        state = file.readOrSetAside(bytes -> Json.read(bytes, State.class))
                 .orElse(new State(ComponentFlags.NONE, null, ""));
     }
 

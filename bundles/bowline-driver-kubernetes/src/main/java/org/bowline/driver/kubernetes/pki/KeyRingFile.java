@@ -21,7 +21,7 @@ public final class KeyRingFile {
     /** Returns the ring, or empty on a worker and on a control-plane node that has not received it yet. */
     public synchronized Optional<KeyRing> read() throws IOException {
         if (cached.isEmpty() || !Files.exists(file.path())) {
-            cached = file.read(bytes -> Json.decode(bytes, KeyRing.class));
+            cached = file.read(bytes -> Json.read(bytes, KeyRing.class));
         }
         return cached;
     }
