@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.bowline.api.MemoryBudget;
+import org.bowline.applications.values.SchemaSecrets;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.ChartObject;
 import org.bowline.base.application.Manifests;
@@ -259,14 +260,14 @@ final class Chart {
     }
 
     /** Sets the secret values, which templates often require, and which only the site knows. */
-    private static void addPlaceholders(JsonNode schema, ObjectNode values) {
+    static void addPlaceholders(JsonNode schema, ObjectNode values) {
         schema.path("properties").properties().forEach(property -> {
             JsonNode field = property.getValue();
             ObjectNode nested = values.objectNode();
             addPlaceholders(field, nested);
             if (!nested.isEmpty()) {
                 values.set(property.getKey(), nested);
-            } else if (field.path("type").asString("string").equals("string")
+            } else if ((!field.has("type") || SchemaSecrets.isString(field))
                     && (field.path("x-generate").asBoolean(false)
                             || field.path("writeOnly").asBoolean(false)
                             || field.path("format").asString("").equals("password"))) {

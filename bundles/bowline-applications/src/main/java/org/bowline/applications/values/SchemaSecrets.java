@@ -75,7 +75,8 @@ public record SchemaSecrets(Set<String> all, Set<String> generated) {
         return new SchemaSecrets(all, generated);
     }
 
-    private static boolean isString(JsonNode schema) {
+    /** Returns whether a schema declares the type {@code string}, alone or among others. */
+    public static boolean isString(JsonNode schema) {
         JsonNode type = schema.path("type");
         return type.asString("").equals("string")
                 || type.valueStream().anyMatch(one -> one.asString("").equals("string"));
