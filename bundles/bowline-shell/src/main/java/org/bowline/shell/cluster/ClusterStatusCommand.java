@@ -18,8 +18,9 @@ import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.ClusterView.Candidate;
 import org.bowline.api.cluster.ClusterView.Node;
 import org.bowline.api.cluster.Clusters;
-import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
+import org.bowline.api.pairing.HostRow;
+import org.bowline.api.pairing.Pairing;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.ClusterDetails;
 import org.bowline.spi.shell.ColouredText;
@@ -110,7 +111,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    private static void printSummary(CommandOutput out, ClusterView view) {
+    private void printSummary(CommandOutput out, ClusterView view) {
         view.cluster().ifPresent(cluster -> printSummary(out, cluster));
         if (view.cluster().isEmpty()) {
             out.line("There is no cluster. Available providers: %s.", Providers.all(view));
@@ -118,7 +119,7 @@ public final class ClusterStatusCommand extends ListingCommand {
         }
     }
 
-    private static void printSummary(CommandOutput out, ClusterView.Details cluster) {
+    private void printSummary(CommandOutput out, ClusterView.Details cluster) {
         boolean running = cluster.state() == ClusterView.State.RUNNING;
         boolean down = cluster.health()
                 .filter(health -> health.state() == ClusterHealth.State.DOWN)
@@ -132,13 +133,14 @@ public final class ClusterStatusCommand extends ListingCommand {
                                 cluster.state(), running, cluster.state() != ClusterView.State.UPGRADE_STOPPED)),
                 cluster.provider(),
                 cluster.since());
-        String leaders = cluster.nodes().stream()
-                .filter(node -> node.role() == NodeRole.CONTROL_PLANE)
-                .filter(node -> node.state() != ClusterView.NodeState.LEAVING)
-                .map(Node::name)
+        // Not the control-plane nodes: a new one does not lead yet, and one that is being replaced may still lead.
+        String leaders = services().find(Pairing.class).stream()
+                .flatMap(pairing -> pairing.hosts().stream())
+                .filter(HostRow::leader)
+                .map(HostRow::name)
                 .collect(Collectors.joining(", "));
-        if (cluster.state() != ClusterView.State.DELETING) {
-            out.line("Leaders (all control-plane nodes): %s", leaders);
+        if (cluster.state() != ClusterView.State.DELETING && !leaders.isEmpty()) {
+            out.line("Leaders: %s", leaders);
         }
         if (!cluster.parameters().isEmpty()) {
             out.line(

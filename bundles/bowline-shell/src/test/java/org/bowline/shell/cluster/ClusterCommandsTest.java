@@ -14,6 +14,7 @@ import org.bowline.api.cluster.ClusterView.State;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.plan.Plan;
 import org.bowline.shell.FakeContent;
+import org.bowline.shell.FakePairing;
 import org.bowline.shell.server.TestShell;
 import org.bowline.shell.server.TestShell.Ran;
 import org.bowline.testkit.FakeClusters;
@@ -54,7 +55,7 @@ class ClusterCommandsTest extends ClusterShellScenario {
         assertThat(result.code()).isEqualTo(9);
         assertThat(result.out()).startsWith("""
                         demo: degraded (beta has failed), Roles only, since 2026-11-25T04:30:00Z
-                        Leaders (all control-plane nodes): alpha
+                        Leaders: alpha
                         HOST   ROLE           STATE    PROBLEM
                         alpha  control-plane  running \s
                         beta   worker         failed   Port 2379 is taken. Check the log.
@@ -65,6 +66,16 @@ class ClusterCommandsTest extends ClusterShellScenario {
         JsonNode all = new ObjectMapper().readTree(run("cluster:status -o json").out());
         assertThat(all.at("/cluster/state").asString()).isEqualTo("running");
         assertThat(all.at("/hosts/0/name").asString()).isEqualTo("gamma");
+    }
+
+    @Test
+    void statusNamesTheSameLeadersAsTheHostTable() throws Exception {
+        clusters.change(PAIR, LOCAL);
+        pairing.rows = List.of(
+                FakePairing.row(FakeClusters.ALPHA, "alpha", false, true),
+                FakePairing.row(FakeClusters.BETA, "beta", true, false));
+
+        assertThat(run("cluster:status").out()).contains("\nLeaders: beta\n");
     }
 
     @Test
