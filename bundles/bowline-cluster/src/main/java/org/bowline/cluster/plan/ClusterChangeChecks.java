@@ -206,7 +206,7 @@ public final class ClusterChangeChecks {
         return replaced.isEmpty()
                 ? "No control-plane node other than " + view.name(host) + " is running"
                 : view.name(host) + " is the only control-plane node that is not leaving. To keep " + names(replaced)
-                        + " instead, cancel the cluster's operation first";
+                        + " instead, first cancel the cluster's operation with op:cancel";
     }
 
     /** Chooses the refusal, so that its fix does not ask for a node that has already been added. */
