@@ -123,7 +123,7 @@ final class SiteAuthority {
         for (ASN1ObjectIdentifier extension : successor.getExtensions().getExtensionOIDs()) {
             builder.addExtension(successor.getExtension(extension));
         }
-        // The root's constraints apply to the whole chain. Java 17 throws when it merges those of two certificates.
+        // The root's constraints apply to the whole chain. Some clients, such as Java 17, fail if they are repeated.
         builder.removeExtension(Extension.nameConstraints);
         builder.addExtension(Extension.authorityKeyIdentifier, false, keyIdentifier());
         return Pem.text("CERTIFICATE", sign(builder).getEncoded()) + crossCertificates;
