@@ -33,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the client in a separate process against a shell in this JVM. */
 class ClientTest {
@@ -198,6 +200,35 @@ class ClientTest {
 
         awaitText(screen, " echo ");
         assertThat(screen.toString()).contains("length 7").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"abc\u0003", "\u0004"})
+    void ctrlCAndCtrlDAtAPromptOfTheShellCancelTheCommand(String keys) throws Exception {
+        try (TestClient client = TestClient.terminal(shell.socket())) {
+            client.awaitScreen("> ");
+            client.type("test:secret\r");
+            client.awaitScreen("Secret: ");
+            client.type(keys);
+            client.awaitPrompt(2);
+
+            assertThat(client.screen()).contains("Nothing was changed").doesNotContain("length");
+        }
+    }
+
+    @Test
+    void ctrlDAtThePromptOfASingleCommandCancelsIt() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not installed");
+        String line =
+                String.join(" ", java("-Dbowline.tty=io")) + " --base " + shell.base + " test:secret; echo code=$?";
+        Process process = new ProcessBuilder("script", "-qec", line, "/dev/null").start();
+        StringBuffer screen = pump(process.getInputStream());
+
+        awaitText(screen, "Secret: ");
+        type(process.getOutputStream(), "\u0004");
+
+        awaitText(screen, "code=");
+        assertThat(screen.toString()).contains("Nothing was changed").doesNotContain("length");
     }
 
     private static void awaitText(StringBuffer screen, String text) {

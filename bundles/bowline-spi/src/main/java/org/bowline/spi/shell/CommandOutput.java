@@ -261,7 +261,12 @@ public final class CommandOutput {
     /** This exception is unchecked so that it propagates through the command to {@link BowlineCommand#execute}. */
     static final class Declined extends RuntimeException {}
 
-    /** Reads a line of typed or piped input. The prompt is shown only in a terminal. */
+    /**
+     * Reads a line of typed or piped input. The prompt is shown only in a terminal. Ctrl-C or Ctrl-D aborts the command
+     * with exit code 1 and reports that nothing was changed, so prompt before you change anything.
+     *
+     * @return the line without surrounding white space; empty at the end of piped input
+     */
     public String prompt(String question) throws IOException {
         return prompt(question, null);
     }
@@ -277,7 +282,7 @@ public final class CommandOutput {
             try {
                 return stripped(session.readLine(prompt, mask));
             } catch (UserInterruptException | EndOfFileException e) {
-                return ""; // the user pressed Ctrl-C or Ctrl-D
+                throw new Declined(); // the user pressed Ctrl-C or Ctrl-D
             }
         }
         if (isInteractive()) {
@@ -294,9 +299,13 @@ public final class CommandOutput {
     }
 
     /** Reads a line of limited length, so that a remote client cannot exhaust the heap. */
-    private static String readLine(BufferedReader from) throws IOException {
+    private String readLine(BufferedReader from) throws IOException {
         StringBuilder line = new StringBuilder();
-        for (int next = from.read(); next >= 0 && next != '\n'; next = from.read()) {
+        int next = from.read();
+        if (next < 0 && isInteractive()) {
+            throw new Declined(); // the user pressed Ctrl-D
+        }
+        for (; next >= 0 && next != '\n'; next = from.read()) {
             if (line.length() == MAX_INPUT_LINE) {
                 throw new RefusedException(Refusal.REQUEST_TOO_LARGE, "The input line is too long");
             }
