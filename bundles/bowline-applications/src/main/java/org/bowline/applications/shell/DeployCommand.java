@@ -59,7 +59,7 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
                 service(Packages.class).find(named).id().value(); // a later upload must not replace what is confirmed
         Map<String, JsonNode> single = new LinkedHashMap<>();
         for (String path : orNone(prompted)) { // before the file, which the client may send in place of the terminal
-            single.put(pointer(path), StringNode.valueOf(out.promptSecret(path + ": ")));
+            single.put(pointer(path), enteredSecret(path, out.promptSecret(path + ": ")));
         }
         try (MemoryBudget budget = MemoryBudget.open("The chart with its values")) {
             if (!orNone(assignments).isEmpty()) {
@@ -85,6 +85,15 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
         }
     }
 
+    /** Refuses an empty answer, because it would count as unset, and the chart could then get a random password. */
+    static JsonNode enteredSecret(String path, String answer) throws UsageException {
+        if (answer.isEmpty()) {
+            throw new UsageException(
+                    "Nothing was entered for %s. For a random password, use --generate %s.".formatted(path, path));
+        }
+        return StringNode.valueOf(answer);
+    }
+
     /** Returns the values of {@code --set} by their JSON pointer. */
     static Map<String, JsonNode> assignedValues(List<String> assignments, List<String> secrets, MemoryBudget budget)
             throws IOException, UsageException {
@@ -96,6 +105,10 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
             }
             String path = parts[0];
             String text = parts[1];
+            if (path.matches(".*\\[\\d+].*")) {
+                throw new UsageException("--set cannot change one item of a list. Set the whole list, as in --set '"
+                        + path.substring(0, path.indexOf('[')) + "=[first, second]', or use --values.");
+            }
             if (secrets.contains(pointer(path)) && !text.equals("null")) {
                 throw new UsageException(path
                         + " is secret, and other users can see command lines. Use --secret, --generate or --values.");

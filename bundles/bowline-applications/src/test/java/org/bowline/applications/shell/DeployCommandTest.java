@@ -25,6 +25,20 @@ class DeployCommandTest {
     }
 
     @Test
+    void helmsNotationForAListItemIsNotTakenForAKey() {
+        assertThatThrownBy(() -> set("ingress.hosts[0].name=shop"))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining("ingress.hosts=[");
+    }
+
+    @Test
+    void anEmptyAnswerIsNotASecret() {
+        assertThatThrownBy(() -> DeployCommand.enteredSecret("db.password", ""))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining("--generate db.password");
+    }
+
+    @Test
     void everyAssignmentIsChecked() {
         assertThatThrownBy(() -> set("replicas=1", "db.password=hunter22"))
                 .isInstanceOf(UsageException.class)
