@@ -55,6 +55,7 @@ public final class Values {
             "items");
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     private static final int GENERATED_LENGTH = 32; // about 190 bits
+    private static final int MAX_DEPTH = 64; // the methods here are recursive, and a thread's stack can be 256 KiB
     private static final int MAX_SHOWN = 200; // characters of a value in a plan
     private static final int NODE_COST = 600; // bytes of heap for a value in the copies of the tree that a task makes
     private static final int CHARACTER_COST = 8; // bytes of heap for a character of a value or of its JSON pointer
@@ -81,6 +82,9 @@ public final class Values {
                 if (!documents.isEmpty() || !(document instanceof ObjectNode mapping)) {
                     throw invalid("The values must be a single YAML mapping");
                 }
+                if (isNestedTooDeeply(mapping)) {
+                    throw tooDeep();
+                }
                 charge(mapping, 0, budget);
                 documents.add(mapping);
             });
@@ -90,6 +94,18 @@ public final class Values {
             throw invalid("The values cannot be parsed: " + e.getMessage());
         }
         return documents.isEmpty() ? Json.MAPPER.createObjectNode() : documents.get(0);
+    }
+
+    /** Returns whether a tree has more levels of mappings and lists than this class supports. */
+    public static boolean isNestedTooDeeply(JsonNode tree) {
+        List<JsonNode> level = List.of(tree);
+        for (int depth = 0; depth < MAX_DEPTH; depth++) {
+            level = level.stream()
+                    .flatMap(JsonNode::valueStream)
+                    .filter(JsonNode::isContainer)
+                    .toList();
+        }
+        return !level.isEmpty();
     }
 
     /** Includes the JSON pointers, because a long key is repeated in the pointer of every value below it. */
@@ -329,6 +345,9 @@ public final class Values {
 
     /** Sets a value, and creates the mappings that lead to it. */
     public static void put(ObjectNode root, String pointer, JsonNode value) throws RefusedException {
+        if (pointer.chars().filter(character -> character == '/').count() > MAX_DEPTH) {
+            throw tooDeep();
+        }
         JsonNode parent = root;
         JsonPointer rest = JsonPointer.compile(pointer);
         for (; !rest.tail().matches(); rest = rest.tail()) {
@@ -349,6 +368,10 @@ public final class Values {
         } else {
             ((ObjectNode) parent).set(last.getMatchingProperty(), value);
         }
+    }
+
+    private static RefusedException tooDeep() {
+        return invalid("The values are nested more than " + MAX_DEPTH + " levels deep");
     }
 
     private static RefusedException invalid(String detail) {

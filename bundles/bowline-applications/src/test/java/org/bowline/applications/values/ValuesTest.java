@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.api.settings.Settings;
 import org.bowline.applications.model.ApplicationRefusals;
 import org.bowline.applications.model.Difference;
+import org.bowline.base.json.Json;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 class ValuesTest {
     @AutoClose
@@ -39,6 +42,27 @@ class ValuesTest {
 
         assertThat(values.secrets()).containsOnlyKeys("/licence", "/auth/rootPassword", "/env/0/value", "/url");
         assertThat(values.masked().at("/env/0/value").asString()).isEqualTo(Settings.MASK);
+    }
+
+    private static String nested(int levels) {
+        return "{a: ".repeat(levels) + "1" + "}".repeat(levels);
+    }
+
+    @Test
+    void valuesThatAreNestedTooDeeplyAreRefused() {
+        assertThatThrownBy(() -> values(nested(65))).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> Values.put(Json.MAPPER.createObjectNode(), "/a".repeat(3000), StringNode.valueOf("1")))
+                .isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void theDeepestValuesFitOnTheStackOfTheCommandLine() throws Exception {
+        FutureTask<String> task = new FutureTask<>(() ->
+                values(nested(64)).with(Values.parse(nested(64), BUDGET), false).maskedYaml());
+
+        new Thread(null, task, "small-stack", 256 << 10).start();
+
+        assertThat(task.get()).hasLineCount(64);
     }
 
     @Test
