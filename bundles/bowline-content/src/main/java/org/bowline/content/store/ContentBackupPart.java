@@ -5,11 +5,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.identity.BackupPart;
 import org.bowline.api.identity.HostId;
@@ -139,11 +137,6 @@ public final class ContentBackupPart implements BackupPart {
     }
 
     private static String digest(byte[] json) throws IOException {
-        ContentReference reference = Json.read(json, ContentReference.class);
-        CatalogItem item = reference.item();
-        Objects.requireNonNull(reference.group(), "group");
-        Objects.requireNonNull(item.name(), "name");
-        Objects.requireNonNull(item.manifest(), "manifest");
-        return item.digest().hex();
+        return Json.read(json, ContentReference.class).item().digest().hex();
     }
 }

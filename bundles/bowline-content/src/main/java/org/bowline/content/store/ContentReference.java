@@ -15,6 +15,11 @@ import org.bowline.api.content.CatalogItem;
  */
 public record ContentReference(CatalogItem item, String group, long seen, String aside) {
     public ContentReference {
+        // A damaged file can lack any field.
+        Objects.requireNonNull(item.digest(), "digest");
+        Objects.requireNonNull(item.name(), "name");
+        Objects.requireNonNull(item.manifest(), "manifest");
+        Objects.requireNonNull(group, "group");
         aside = Objects.requireNonNullElse(aside, ""); // older releases did not write this field
     }
 

@@ -53,4 +53,16 @@ class ContentReferencesTest {
 
         assertThat(open().all()).isEqualTo(Map.of(A, "one"));
     }
+
+    @Test
+    void aReferenceWithoutAnItemIsIgnored() throws IOException {
+        StoreLayout layout = new StoreLayout(base);
+        layout.prepare();
+        Files.writeString(layout.refs().resolve(A.hex()), "{}");
+        Files.writeString(layout.refs().resolve(B.hex()), "{\"group\": \"\", \"item\": {}}");
+
+        var references = new ContentReferences<>(layout, layout.refs(), ContentReference.class, _ -> {});
+
+        assertThat(references.all()).isEmpty();
+    }
 }
