@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.base.json.Json;
 import org.bowline.base.json.MalformedJsonException;
@@ -43,6 +44,14 @@ final class ProcessRecords {
             Stop stop,
             @Nullable HealthProbe health,
             boolean ready) {
+        SavedProcess {
+            // A damaged file can lack any field.
+            Objects.requireNonNull(fingerprint, "fingerprint");
+            Objects.requireNonNull(mark, "mark");
+            Objects.requireNonNull(content, "content");
+            Objects.requireNonNull(stop, "stop");
+        }
+
         static SavedProcess of(ProcessFingerprint fingerprint, ProcessSpec spec, boolean ready) {
             return new SavedProcess(
                     fingerprint,

@@ -146,6 +146,14 @@ class ProcessSupervisorTest {
     }
 
     @Test
+    void anIncompleteRecordCountsAsCorrupt() throws Exception {
+        ProcessRecords records = new ProcessRecords(folder);
+        Files.writeString(records.processFile(), "{}");
+
+        assertThat(records.read()).isEmpty();
+    }
+
+    @Test
     void aProcessThatWasStartedAfterTheSupervisorWasCreatedIsAdopted() throws Exception {
         ProcessSupervisor next = supervisor();
         start(false).detach();
