@@ -7,9 +7,10 @@ import {
   sentence,
   usePolled,
   useQuery,
+  useTopic,
   type ComponentChildren,
 } from 'bowline';
-import type { Operation } from 'rest';
+import type { ClusterView, Operation } from 'rest';
 import { isInstalled, pagePath, whyBlocked, type Props } from './context';
 import { ConfigureDialog, DeployDialog } from './Deploy';
 import { Events, History } from './History';
@@ -130,9 +131,20 @@ function Leftovers(props: Props) {
   );
 }
 
+/** The states of a cluster in which Bowline restarts the API servers. */
+const RESTARTING = ['upgrading', 'rotating'];
+
 /** The root cause comes first, and the other problems are usually its consequences. */
 function Problems({ application: { problems, health } }: Props) {
   const [cause, ...others] = problems;
+  const cluster = useTopic<ClusterView>('cluster')?.cluster;
+  if (health === 'unknown' && cluster && RESTARTING.includes(cluster.state)) {
+    return (
+      <Notice kind="info">
+        The state is unknown while the cluster is being changed. {sentence(cause.detail)}
+      </Notice>
+    );
+  }
   return (
     <Notice kind={health === 'down' ? 'bad' : 'warn'}>
       <strong>{sentence(cause.detail)}</strong>

@@ -1,7 +1,7 @@
 import { Card, Chip, dateTime, Link, sentence, StatusAge, Table, useStatus, type Items, type Tone } from 'bowline';
 import type { ApplicationStatus as Application } from 'rest';
 import { pagePath, ROW, type Props } from './context';
-import { Health, isUnknown, Links, readiness } from './Status';
+import { absent, Health, isUnknown, Links, readiness } from './Status';
 
 export function Overview({ page, application }: Props) {
   const { chart, version, appVersion, revision } = application;
@@ -14,7 +14,7 @@ export function Overview({ page, application }: Props) {
         </dd>
         <dt>Version</dt>
         <dd>
-          {version ? `${chart} ${version}, revision ${revision}` : 'None'}{' '}
+          {version ? `${chart} ${version}, revision ${revision}` : absent(application)}{' '}
           {appVersion && appVersion !== version && <span class="hint">(app version {appVersion})</span>}
         </dd>
         <dt>Namespace</dt>

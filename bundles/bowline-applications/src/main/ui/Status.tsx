@@ -25,6 +25,9 @@ export function Health({ application, stale }: Props) {
   return <Chip tone={tone} text={text} />;
 }
 
+/** The text for a missing value, which does not exist or has not been read yet. */
+export const absent = ({ health }: Application) => (health === 'unknown' ? 'Unknown' : 'None');
+
 export function readiness(props: Props) {
   const { ready, desired } = props.application;
   if (isUnknown(props)) return 'Unknown';
@@ -55,7 +58,7 @@ export function Links({ application }: { application: Application }) {
           )}
         </p>
       ))}
-      {application.links.length === 0 && 'None'}
+      {application.links.length === 0 && absent(application)}
     </>
   );
 }
@@ -103,7 +106,7 @@ function Row({ application, stale, cause }: Props & { cause?: string }) {
       <th scope="row">
         <Link href={pagePath(id)}>{id}</Link>
       </th>
-      <td data-label="Version">{version || 'None'}</td>
+      <td data-label="Version">{version || absent(application)}</td>
       <td data-label="Health">
         <span class="cell">
           {(health !== 'pending' || stale) && <Health application={application} stale={stale} />}

@@ -49,7 +49,10 @@ function summary(running: Operation[]): string {
   const failed = failedStep(running[0]);
   if (failed) return `${title}: ${failed.title} (failed)`;
   const count = (status: string) => steps.filter((step) => step.status === status).length;
-  if (count('pending') + count('in-progress') > 1) return `${title}: ${count('completed')} of ${steps.length}`;
+  if (count('pending') + count('in-progress') > 1) {
+    const completed = count('completed'); // stays 0 until the end if all steps run together, as in a key rotation
+    return completed > 0 ? `${title}: ${completed} of ${steps.length}` : title;
+  }
   const current = steps.filter((step) => step.status !== 'completed').pop();
   return current ? `${title}: ${current.title}` : title;
 }
