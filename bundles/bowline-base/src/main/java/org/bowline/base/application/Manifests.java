@@ -148,7 +148,7 @@ public final class Manifests {
         if (tag.equals(Tag.BOOL)) {
             return json.booleanNode(TRUE.contains(text.toLowerCase(Locale.ROOT)));
         }
-        if (tag.equals(Tag.INT) && text.matches("[-+]?(\\d{1,18}|0x\\p{XDigit}{1,15})")) {
+        if (tag.equals(Tag.INT) && text.matches("[-+]?([1-9]\\d{0,17}|0[0-7]{0,17}|0x\\p{XDigit}{1,15})")) {
             long number = Long.decode(text); // a leading zero means octal, as in file modes
             return number == (int) number ? json.numberNode((int) number) : json.numberNode(number);
         }

@@ -60,6 +60,8 @@ public final class YamlDocuments {
                     line, "invalid YAML: " + QUOTED_TEXT.matcher(e.getProblem()).replaceFirst("$1"));
         } catch (YAMLException e) {
             throw new YamlException(0, "invalid YAML: " + e.getMessage());
+        } catch (NumberFormatException e) { // SnakeYAML does not wrap it, and its message quotes the text
+            throw new YamlException(0, "invalid YAML: an escape sequence is out of range");
         }
     }
 }

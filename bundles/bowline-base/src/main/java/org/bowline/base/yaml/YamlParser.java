@@ -53,6 +53,8 @@ public final class YamlParser {
             throw new YamlException(line, "invalid YAML: " + e.getProblem() + hint);
         } catch (YAMLException e) {
             throw new YamlException(0, "invalid YAML: " + e.getMessage());
+        } catch (NumberFormatException e) { // SnakeYAML does not wrap it, and its message quotes the text
+            throw new YamlException(0, "invalid YAML: an escape sequence is out of range");
         }
     }
 

@@ -22,6 +22,15 @@ class ManifestsTest {
     private final MemoryBudget budget = MemoryBudget.open("The chart");
 
     @Test
+    void anIntegerThatIsNotValidOctalRemainsAString() throws IOException {
+        List<JsonNode> documents = new ArrayList<>();
+
+        Manifests.forEachDocument(new StringReader("[!!int 08, 010, 0, -0x10]"), budget, documents::add);
+
+        assertThat(documents).hasToString("[[\"08\",8,0,-16]]");
+    }
+
+    @Test
     void theApiGroupPrecedesTheVersionAndIsEmptyForTheCoreGroup() throws IOException {
         List<String> groups = new ArrayList<>();
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import org.bowline.api.MemoryBudget;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +22,17 @@ class YamlDocumentsTest {
                     .isThrownBy(() -> YamlDocuments.forEach(yaml, budget, root -> {}))
                     .withMessageStartingWith("line 2: invalid YAML")
                     .withMessageNotContainingAny("hunter2", "h(104)");
+        }
+    }
+
+    @Test
+    void bothParsersRejectAnEscapeThatOverflows() {
+        String yaml = "a: \"\\UFFFFFFFF\"";
+        try (MemoryBudget budget = MemoryBudget.open("The values")) {
+            assertThatExceptionOfType(YamlException.class)
+                    .isThrownBy(() -> YamlDocuments.forEach(new StringReader(yaml), budget, root -> {}));
+            assertThatExceptionOfType(YamlException.class)
+                    .isThrownBy(() -> YamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), budget));
         }
     }
 }
