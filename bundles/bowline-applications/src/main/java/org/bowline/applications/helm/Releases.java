@@ -188,6 +188,10 @@ public final class Releases {
                 throw e;
             }
             throw new RefusedException(ApplicationRefusals.UNREADABLE, String.valueOf(e.getMessage()), e);
+        } catch (RuntimeException | StackOverflowError e) {
+            // The Secret can be forged, and a parser's bug must not stop the status of the other applications.
+            String cause = e.getClass().getSimpleName(); // its message may quote the values
+            throw new RefusedException(ApplicationRefusals.UNREADABLE, "The Helm release is corrupt: " + cause, e);
         }
     }
 
