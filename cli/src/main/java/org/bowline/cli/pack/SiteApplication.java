@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bowline.api.MemoryBudget;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.applications.chart.ChartFiles;
 import org.bowline.applications.values.SchemaSecrets;
@@ -53,6 +54,11 @@ record SiteApplication(
         }
         if (application.values().toString().length() > MAX_VALUES) {
             throw new SiteFileException(pointer + "/values", "the values are larger than 64 KiB");
+        }
+        try {
+            Values.checkDepth(application.values());
+        } catch (RefusedException e) {
+            throw new SiteFileException(pointer + "/values", e.detail());
         }
         log.println("Checking " + application);
         PackageFile source =

@@ -72,6 +72,15 @@ class PackSiteTest {
     }
 
     @Test
+    void valuesThatTheSiteWouldRefuseAsTooDeepAreRefusedBeforeTheTrip() throws IOException {
+        String values = "{a: ".repeat(65) + "1" + "}".repeat(65);
+
+        assertThat(pack("applications: [{name: shop, package: shop.tar, values: " + values + "}]", ""))
+                .isEqualTo(ExitCode.PRECONDITION);
+        assertThat(log.toString(UTF_8)).contains("line 3", "64 levels");
+    }
+
+    @Test
     void aVersionThatASiteHasAppliedIsRefused() throws IOException {
         Path applied = new TestReceipt("aurora").withApplied(2).write(directory.resolve("a"));
         Path behind = new TestReceipt("boreas").withApplied(1).write(directory.resolve("b"));

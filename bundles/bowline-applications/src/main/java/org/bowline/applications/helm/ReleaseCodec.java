@@ -77,9 +77,7 @@ final class ReleaseCodec {
         if (!(release.path("config") instanceof ObjectNode config)) {
             return Values.NONE;
         }
-        if (Values.isNestedTooDeeply(config)) {
-            throw new IOException("The values of the Helm release are nested too deeply");
-        }
+        Values.checkDepth(config);
         return new Values(config, SchemaSecrets.of(schema(release), budget).all());
     }
 

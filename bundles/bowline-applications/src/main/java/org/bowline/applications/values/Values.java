@@ -82,9 +82,7 @@ public final class Values {
                 if (!documents.isEmpty() || !(document instanceof ObjectNode mapping)) {
                     throw invalid("The values must be a single YAML mapping");
                 }
-                if (isNestedTooDeeply(mapping)) {
-                    throw tooDeep();
-                }
+                checkDepth(mapping);
                 charge(mapping, 0, budget);
                 documents.add(mapping);
             });
@@ -96,8 +94,12 @@ public final class Values {
         return documents.isEmpty() ? Json.MAPPER.createObjectNode() : documents.get(0);
     }
 
-    /** Returns whether a tree has more levels of mappings and lists than this class supports. */
-    public static boolean isNestedTooDeeply(JsonNode tree) {
+    /**
+     * Checks values that do not come from {@link #parse}, before they are passed to the constructor.
+     *
+     * @throws RefusedException {@code application-values-invalid} if they have too many levels of mappings and lists
+     */
+    public static void checkDepth(JsonNode tree) throws RefusedException {
         List<JsonNode> level = List.of(tree);
         for (int depth = 0; depth < MAX_DEPTH; depth++) {
             level = level.stream()
@@ -105,7 +107,9 @@ public final class Values {
                     .filter(JsonNode::isContainer)
                     .toList();
         }
-        return !level.isEmpty();
+        if (!level.isEmpty()) {
+            throw tooDeep();
+        }
     }
 
     /** Includes the JSON pointers, because a long key is repeated in the pointer of every value below it. */
@@ -183,7 +187,7 @@ public final class Values {
         ObjectNode next = tree.deepCopy();
         SecureRandom random = new SecureRandom();
         for (String pointer : pointers) {
-            if (!pointer.matches("(/[^/]+)+") || !isSecret(pointer, StringNode.valueOf("generated"))) {
+            if (!pointer.matches("(?:/[^/]++)++") || !isSecret(pointer, StringNode.valueOf("generated"))) {
                 throw invalid("Only a secret value can be generated, and " + path(pointer) + " is not one");
             }
             StringBuilder password = new StringBuilder();

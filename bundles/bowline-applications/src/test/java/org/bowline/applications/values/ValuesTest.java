@@ -53,6 +53,8 @@ class ValuesTest {
         assertThatThrownBy(() -> values(nested(65))).isInstanceOf(RefusedException.class);
         assertThatThrownBy(() -> Values.put(Json.MAPPER.createObjectNode(), "/a".repeat(3000), StringNode.valueOf("1")))
                 .isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> Values.NONE.generating(List.of("/password".repeat(7000))))
+                .isInstanceOf(RefusedException.class);
     }
 
     @Test
