@@ -3,6 +3,7 @@ package org.bowline.applications.shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,10 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
             throws IOException, UsageException {
         String source =
                 service(Packages.class).find(named).id().value(); // a later upload must not replace what is confirmed
+        if (prompted != null && "-".equals(valuesFile) && !out.isInteractive()) {
+            throw new UsageException(
+                    "--secret and --values cannot both read piped input. Add the secret to the values.");
+        }
         Map<String, JsonNode> single = new LinkedHashMap<>();
         for (String path : orNone(prompted)) { // before the file, which the client may send in place of the terminal
             single.put(pointer(path), enteredSecret(path, out.promptSecret(path + ": ")));
@@ -78,9 +83,7 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
                     namespace,
                     Optional.of(values.toString()),
                     replace,
-                    Optional.of(orNone(generated).stream()
-                            .map(DeployCommand::pointer)
-                            .toList()),
+                    Optional.of(pointers(orNone(generated))),
                     Optional.of(number("--timeout", timeout, 0, Integer.MAX_VALUE)));
         }
     }
@@ -105,10 +108,6 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
             }
             String path = parts[0];
             String text = parts[1];
-            if (path.matches(".*\\[\\d+].*")) {
-                throw new UsageException("--set cannot change one item of a list. Set the whole list, as in --set '"
-                        + path.substring(0, path.indexOf('[')) + "=[first, second]', or use --values.");
-            }
             if (secrets.contains(pointer(path)) && !text.equals("null")) {
                 throw new UsageException(path
                         + " is secret, and other users can see command lines. Use --secret, --generate or --values.");
@@ -137,7 +136,19 @@ public abstract class DeployCommand extends ApplicationChangeCommand {
         }
     }
 
-    private static String pointer(String path) {
+    static List<String> pointers(List<String> paths) throws UsageException {
+        List<String> pointers = new ArrayList<>();
+        for (String path : paths) {
+            pointers.add(pointer(path));
+        }
+        return pointers;
+    }
+
+    private static String pointer(String path) throws UsageException {
+        if (path.matches(".*\\[\\d+].*")) { // Helm's notation, which would become a key with brackets
+            throw new UsageException("A path cannot name one item of a list. Use --values, or set the whole list, as in"
+                    + " --set '" + path.substring(0, path.indexOf('[')) + "=[first, second]'.");
+        }
         return "/" + path.replace("~", "~0").replace("/", "~1").replace('.', '/');
     }
 

@@ -29,6 +29,8 @@ class DeployCommandTest {
         assertThatThrownBy(() -> set("ingress.hosts[0].name=shop"))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("ingress.hosts=[");
+        assertThatThrownBy(() -> DeployCommand.pointers(List.of("users[0].password")))
+                .isInstanceOf(UsageException.class);
     }
 
     @Test

@@ -122,13 +122,18 @@ public final class ApplyCommand extends OperationCommand {
     }
 
     private Map<String, String> enter(CommandOutput out, SitePackage source) throws IOException, UsageException {
+        boolean readsInput = "-".equals(valuesFile); // to its end, so that no question can follow
+        if (readsInput && !prompted.isEmpty() && !out.isInteractive()) {
+            throw new UsageException(
+                    "--secret and --values cannot both read piped input. Add the secret to the values.");
+        }
         Map<String, String> entered = new LinkedHashMap<>();
         for (String name : prompted) { // before the file, which the client may send in place of the terminal
             entered.put(name, out.promptSecret(name + ": "));
         }
         entered.putAll(readValues());
         entered.putAll(assigned(assignments, source.template().variables()));
-        if (!out.isInteractive()) {
+        if (readsInput || !out.isInteractive()) {
             return entered;
         }
         for (SitePlanner.Field field : service(SitePlanner.class).form(source)) {
