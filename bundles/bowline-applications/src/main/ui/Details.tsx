@@ -138,16 +138,12 @@ const RESTARTING = ['upgrading', 'rotating'];
 function Problems({ application: { problems, health } }: Props) {
   const [cause, ...others] = problems;
   const cluster = useTopic<ClusterView>('cluster')?.cluster;
-  if (health === 'unknown' && cluster && RESTARTING.includes(cluster.state)) {
-    return (
-      <Notice kind="info">
-        The state is unknown while the cluster is being changed. {sentence(cause.detail)}
-      </Notice>
-    );
-  }
+  const isChanging = cluster && RESTARTING.includes(cluster.state) && cluster.health?.state !== 'down';
+  const isExpected = health === 'unknown' && isChanging;
   return (
-    <Notice kind={health === 'down' ? 'bad' : 'warn'}>
+    <Notice kind={health === 'down' ? 'bad' : isExpected ? 'info' : 'warn'}>
       <strong>{sentence(cause.detail)}</strong>
+      {isExpected && <p>A change of the cluster is in progress, and restarts its API servers one at a time.</p>}
       {cause.fix && <p class="fix">{cause.fix}</p>}
       {others.length > 0 && (
         <ul class="lines">
