@@ -219,7 +219,7 @@ class SshScanSlowIT {
 
     private static Set<String> algorithms(JsonNode found, String kind) {
         Set<String> names = new TreeSet<>();
-        found.path(kind).forEach(each -> names.add(each.path("algorithm").asString(each.asString())));
+        found.path(kind).forEach(each -> names.add((each.isObject() ? each.path("algorithm") : each).asString()));
         return names;
     }
 
