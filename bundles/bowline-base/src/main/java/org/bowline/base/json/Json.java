@@ -131,7 +131,7 @@ public final class Json {
         if (failure instanceof JacksonIOException && failure.getCause() instanceof IOException stream) {
             return stream;
         }
-        return new MalformedJsonException(failure.getMessage(), failure);
+        return new MalformedJsonException(String.valueOf(failure.getMessage()), failure);
     }
 
     /** Serialises a value that is known to be serialisable, such as a record of strings and numbers. */
