@@ -65,7 +65,7 @@ public final class Footprint {
         }
     }
 
-    /** Measures the first start, then stops the agent cleanly and measures a warm start with the class data archive. */
+    /** Measures the first start, then stops the agent cleanly and measures a warm start from Karaf's cache. */
     private void measure(Subject subject, int round, boolean atRest) throws Exception {
         int port = subject.equals(emptyKaraf) ? emptyPort : Ports.free(IP);
         AgentFiles files = new AgentFiles("edge", IP, port, Ports.free(IP), "", AgentFiles.secret(), subject.settings);

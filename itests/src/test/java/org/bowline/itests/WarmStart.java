@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import org.bowline.base.file.AtomicFiles;
@@ -38,8 +37,7 @@ final class WarmStart {
         Path folder = recorded();
         Path data = Files.createDirectories(agent.base().resolve("data"));
         ExternalProgram.run("cp", "-Rp", folder.resolve(CACHE).toString(), data.toString());
-        if (Files.exists(folder.resolve(CLASSES))) { // not every JVM can write one
-            agent.withJvmOption("-XX:-RecordDynamicDumpInfo");
+        if (Files.exists(folder.resolve(CLASSES))) { // the JVM can crash while it writes one
             agent.withJvmOption("-XX:SharedArchiveFile=" + folder.resolve(CLASSES));
         }
     }
@@ -74,7 +72,10 @@ final class WarmStart {
         Path bases = TestAgents.fresh("cold");
         try (Site site = new Site(TestAgents.home(), bases)) {
             Agent leader = site.start(TestAgents.agent("alpha"));
-            Agent agent = site.start(TestAgents.agent("beta"));
+            Agent agent = site.add(TestAgents.agent("beta"))
+                    .withJvmOption("-XX:ArchiveClassesAtExit=" + folder.resolve(CLASSES))
+                    .withJvmOption("-XX:ErrorFile=" + folder.resolve("crash.log"))
+                    .start();
             site.awaitReady();
             agent.rest().upload(RandomFile.write(bases.resolve("own"), 1000, new Random(1)), "own");
             leader.rest().upload(RandomFile.write(bases.resolve("other"), 1000, new Random(2)), "other");
@@ -86,12 +87,8 @@ final class WarmStart {
     }
 
     private static void keep(Path data, Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(data)) {
-            for (Path archive :
-                    files.filter(file -> file.toString().endsWith(".jsa")).toList()) {
-                Files.setPosixFilePermissions(archive, PosixFilePermissions.fromString("r--r--r--"));
-                Files.move(archive, folder.resolve(CLASSES));
-            }
+        if (Files.exists(folder.resolve(CLASSES))) {
+            Files.setPosixFilePermissions(folder.resolve(CLASSES), PosixFilePermissions.fromString("r--r--r--"));
         }
         AtomicFiles.deleteTree(data.resolve(CACHE).resolve("instances")); // contains the path of the base directory
         Files.move(data.resolve(CACHE), folder.resolve(CACHE)); // done last, to mark the recording complete

@@ -2,7 +2,6 @@ package org.bowline.installer;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +41,6 @@ public final class Installer implements Runnable {
     private final BundleContext context;
     private final FeaturesService service;
     private final JvmAgentProcess jvm;
-    private final Optional<ClassArchive> classes;
     private final FeatureServiceCalls calls = new FeatureServiceCalls(System::nanoTime);
     private final SynchronousBundleListener bundles = event -> calls.onProgress();
     private final InstalledFeatures karaf;
@@ -70,9 +68,6 @@ public final class Installer implements Runnable {
                 context.getBundle(Constants.SYSTEM_BUNDLE_LOCATION),
                 context.getProperty("bowline.installer.halt"),
                 context.getProperty("bowline.launcher"));
-        this.classes = Optional.ofNullable(context.getProperty("bowline.classes"))
-                .map(Path::of)
-                .map(ClassArchive::new);
         this.karaf = new KarafFeatures(context, service, components);
         this.changes = new FeatureInstaller(karaf, calls, jvm, InstallerClock.SYSTEM);
         this.machine = new InstallerStateMachine(
@@ -110,9 +105,6 @@ public final class Installer implements Runnable {
         thread.interrupt();
         thread.join(STOP.toMillis());
         calls.close();
-        if (karaf.ending() && machine.isIdle()) {
-            classes.ifPresent(ClassArchive::write);
-        }
     }
 
     /** Signals that the update directory has changed. Does not block. */

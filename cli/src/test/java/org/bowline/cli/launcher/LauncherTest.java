@@ -115,13 +115,11 @@ class LauncherTest extends LauncherFixture {
         Files.writeString(startup, "mvn\\:org.bowline/bowline-api/0.1.0 = 30\n");
         runOnce();
         Path cached = Files.createFile(folder.resolve("base/data/karaf/bundle"));
-        Path classes = Files.createFile(folder.resolve("base/data/classes-17.jsa"));
 
         Files.writeString(startup, "mvn\\:org.bowline/bowline-api/0.2.0 = 30\n");
         runOnce();
 
         assertThat(cached).doesNotExist();
-        assertThat(classes).doesNotExist();
     }
 
     @Test
