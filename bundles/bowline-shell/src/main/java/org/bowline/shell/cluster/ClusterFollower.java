@@ -30,6 +30,8 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
     static final String STOPPED = "The upgrade stopped because a node failed. Check the node with cluster:logs,"
             + " or run cluster:rollback.";
 
+    private static final Duration USUAL_JOIN = Duration.ofMinutes(2); // three nodes need up to 90 s on two busy cores
+
     /**
      * Waits until the change has finished or the time limit has expired.
      *
@@ -96,11 +98,12 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
     }
 
     private Optional<ClusterView> awaitSettled(Duration limit) throws RefusedException, InterruptedException {
+        long start = System.nanoTime();
         return new ServiceWait<>(services, Clusters.class, Clusters::watch)
                 .follow(
                         "The cluster",
                         clusters -> Optional.of(clusters.view()),
-                        this::show,
+                        view -> show(view, Duration.ofNanos(System.nanoTime() - start)),
                         ClusterView::settled,
                         limit);
     }
@@ -145,7 +148,7 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
         return BowlineCommand.PARTIAL_FAILURE;
     }
 
-    private void show(ClusterView view) {
+    private void show(ClusterView view, Duration waited) {
         view.cluster().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .forEach(node -> out.progressOf(
@@ -153,10 +156,15 @@ record ClusterFollower(CommandOutput out, ServiceLookup services, Supplier<Linke
                         "  %s %s%s",
                         node.name(),
                         state(node),
-                        node.reason().isEmpty() ? "" : ": " + node.reason()));
+                        showsReason(node.state(), waited) && !node.reason().isEmpty() ? ": " + node.reason() : ""));
         view.cluster().stream()
                 .flatMap(cluster -> cluster.pending().stream())
                 .forEach(work -> out.progressOf(work, "  %s", work));
+    }
+
+    /** A joining node fails a dozen checks on its way, which would look like errors. They matter if it is slow. */
+    static boolean showsReason(NodeState state, Duration waited) {
+        return state != NodeState.JOINING || waited.compareTo(USUAL_JOIN) > 0;
     }
 
     /** Returns the exit code for this view: 9 if a node is unreachable, has failed or reports a problem. */

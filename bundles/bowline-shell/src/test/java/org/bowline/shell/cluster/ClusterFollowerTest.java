@@ -3,6 +3,7 @@ package org.bowline.shell.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,17 @@ class ClusterFollowerTest extends ClusterShellScenario {
         assertThat(result.code()).as(result.error()).isZero();
         assertThat(result.error()).contains("  beta running\n").endsWith("demo has 2 nodes.\n");
         assertThat(clusters.watchers).isEmpty();
+    }
+
+    @Test
+    void theChecksOfAJoiningNodeAreShownOnlyIfItIsSlowOrFails() throws Exception {
+        clusters.change(PAIR, LOCAL);
+        clusters.setState(State.FORMING, NodeState.JOINING, "etcd has no quorum");
+
+        assertThat(shell.run("", "cluster:status", "--wait", "1").error()).contains("  beta joining\n");
+        assertThat(ClusterFollower.showsReason(NodeState.JOINING, Duration.ofMinutes(3)))
+                .isTrue();
+        assertThat(ClusterFollower.showsReason(NodeState.FAILED, Duration.ZERO)).isTrue();
     }
 
     @Test
