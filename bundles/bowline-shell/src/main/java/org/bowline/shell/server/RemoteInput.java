@@ -31,6 +31,12 @@ final class RemoteInput extends BulkInputStream {
         }
     }
 
+    /** Returns whether the input has ended, for example with Ctrl-D. */
+    @SuppressWarnings("ReferenceEquality") // END is a marker
+    synchronized boolean hasEnded() {
+        return received == END;
+    }
+
     /** Makes further reads fail, unless the input is complete. A command must not mistake a part for the whole. */
     synchronized void abort() {
         aborted = true;

@@ -236,7 +236,7 @@ final class SingleCommandSession implements ClientSession {
 
     @Override
     public boolean isInteractive() {
-        return hello.input() && !sendsFile;
+        return hello.input() && !sendsFile && !in.hasEnded();
     }
 
     @Override

@@ -28,12 +28,14 @@ import org.bowline.shell.link.JoinCommand;
 import org.bowline.shell.link.TokenCommand;
 import org.bowline.spi.shell.BowlineCommand;
 import org.bowline.spi.shell.CommandOutput;
+import org.bowline.spi.shell.UsageException;
 import org.bowline.testkit.AwaitDefaults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the client in a separate process against a shell in this JVM. */
@@ -52,11 +54,25 @@ class ClientTest {
         }
     }
 
+    /** Reads standard input to its end, and then asks for confirmation. */
+    @Service
+    @Command(scope = "test", name = "drain")
+    public static final class DrainCommand extends BowlineCommand {
+        @Override
+        protected int run(CommandOutput out) throws IOException, UsageException {
+            out.line("reading");
+            System.in.readAllBytes();
+            out.confirm(false, "Continue?");
+            return OK;
+        }
+    }
+
     @BeforeEach
     void openShell(@TempDir Path base) throws Exception {
         shell = new TestShell(base);
         shell.install(List.of(HostsCommand.class, TokenCommand.class, JoinCommand.class, SecretCommand.class), pairing);
         shell.install(HangCommand.class);
+        shell.install(DrainCommand.class);
     }
 
     @AfterEach
@@ -216,19 +232,21 @@ class ClientTest {
         }
     }
 
-    @Test
-    void ctrlDAtThePromptOfASingleCommandCancelsIt() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"test:secret, Secret:, Nothing was changed", "test:drain, reading, Add -y"})
+    void ctrlDCancelsAPromptOfASingleCommandAndEndsItsInput(String command, String ready, String expected)
+            throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not installed");
-        String line =
-                String.join(" ", java("-Dbowline.tty=io")) + " --base " + shell.base + " test:secret; echo code=$?";
+        String line = "%s --base %s %s; echo code=$?"
+                .formatted(String.join(" ", java("-Dbowline.tty=io")), shell.base, command);
         Process process = new ProcessBuilder("script", "-qec", line, "/dev/null").start();
         StringBuffer screen = pump(process.getInputStream());
 
-        awaitText(screen, "Secret: ");
+        awaitText(screen, ready);
         type(process.getOutputStream(), "\u0004");
 
         awaitText(screen, "code=");
-        assertThat(screen.toString()).contains("Nothing was changed").doesNotContain("length");
+        assertThat(screen.toString()).contains(expected).doesNotContain("length");
     }
 
     private static void awaitText(StringBuffer screen, String text) {

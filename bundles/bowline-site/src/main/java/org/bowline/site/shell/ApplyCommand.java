@@ -122,8 +122,7 @@ public final class ApplyCommand extends OperationCommand {
     }
 
     private Map<String, String> enter(CommandOutput out, SitePackage source) throws IOException, UsageException {
-        boolean readsInput = "-".equals(valuesFile); // to its end, so that no question can follow
-        if (readsInput && !prompted.isEmpty() && !out.isInteractive()) {
+        if ("-".equals(valuesFile) && !prompted.isEmpty() && !out.isInteractive()) {
             throw new UsageException(
                     "--secret and --values cannot both read piped input. Add the secret to the values.");
         }
@@ -133,7 +132,7 @@ public final class ApplyCommand extends OperationCommand {
         }
         entered.putAll(readValues());
         entered.putAll(assigned(assignments, source.template().variables()));
-        if (readsInput || !out.isInteractive()) {
+        if (!out.isInteractive()) {
             return entered;
         }
         for (SitePlanner.Field field : service(SitePlanner.class).form(source)) {

@@ -301,8 +301,9 @@ public final class CommandOutput {
     /** Reads a line of limited length, so that a remote client cannot exhaust the heap. */
     private String readLine(BufferedReader from) throws IOException {
         StringBuilder line = new StringBuilder();
+        boolean typed = isInteractive(); // false once the input has ended
         int next = from.read();
-        if (next < 0 && isInteractive()) {
+        if (next < 0 && typed) {
             throw new Declined(); // the user pressed Ctrl-D
         }
         for (; next >= 0 && next != '\n'; next = from.read()) {
