@@ -138,8 +138,8 @@ const RESTARTING = ['upgrading', 'rotating'];
 function Problems({ application: { problems, health } }: Props) {
   const [cause, ...others] = problems;
   const cluster = useTopic<ClusterView>('cluster')?.cluster;
-  const isChanging = cluster && RESTARTING.includes(cluster.state) && cluster.health?.state !== 'down';
-  const isExpected = health === 'unknown' && isChanging;
+  const hasLostNode = cluster?.nodes.some((node) => node.state === 'away' || node.state === 'failed');
+  const isExpected = health === 'unknown' && cluster && RESTARTING.includes(cluster.state) && !hasLostNode;
   return (
     <Notice kind={health === 'down' ? 'bad' : isExpected ? 'info' : 'warn'}>
       <strong>{sentence(cause.detail)}</strong>
