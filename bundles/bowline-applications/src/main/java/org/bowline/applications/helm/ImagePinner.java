@@ -84,7 +84,7 @@ final class ImagePinner {
             for (Event event : new Yaml(options).parse(new StringReader(yaml))) {
                 pinner.onEvent(event);
             }
-        } catch (YAMLException e) { // omit the cause: it quotes the text, which may contain secrets
+        } catch (YAMLException | NumberFormatException e) { // omit the cause: it may quote secrets
             throw new HelmException("The rendered chart is not valid YAML");
         }
         return apply(pinner.containerEdits(), yaml);

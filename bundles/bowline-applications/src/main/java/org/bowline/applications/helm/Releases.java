@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.api.RefusedException;
 import org.bowline.applications.model.ApplicationRefusals;
@@ -191,7 +192,13 @@ public final class Releases {
         } catch (RuntimeException | StackOverflowError e) {
             // The Secret can be forged, and a parser's bug must not stop the status of the other applications.
             String cause = e.getClass().getSimpleName(); // its message may quote the values
-            throw new RefusedException(ApplicationRefusals.UNREADABLE, "The Helm release is corrupt: " + cause, e);
+            Optional<StackTraceElement> origin = Stream.of(e.getStackTrace())
+                    .filter(frame -> !frame.getClassName().startsWith("java."))
+                    .findFirst();
+            String place = origin.map(frame -> " in " + frame.getFileName() + ":" + frame.getLineNumber())
+                    .orElse("");
+            throw new RefusedException(
+                    ApplicationRefusals.UNREADABLE, "The Helm release cannot be parsed: " + cause + place, e);
         }
     }
 
