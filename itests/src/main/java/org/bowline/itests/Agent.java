@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Agent implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(10); // an agent that exits is reported immediately
     private static final Duration STOP = Duration.ofMinutes(3);
+    private static final int ABORTED = 128 + 6; // the exit code after SIGABRT
 
     private static final String JVM_OPTIONS = "BOWLINE_JVM_OPTS";
 
@@ -207,6 +208,9 @@ public final class Agent implements AutoCloseable {
         ending.destroy();
         end(ending);
         awaitEnd(jvm);
+        if (!ending.isAlive() && ending.exitValue() == ABORTED) {
+            throw new IOException("the JVM of " + name() + " crashed; see its hs_err_pid file");
+        }
     }
 
     /** The CPU time that the JVM has used, in seconds. */

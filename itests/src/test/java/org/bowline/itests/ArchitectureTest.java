@@ -224,7 +224,6 @@ class ArchitectureTest {
                 .isNotEmpty()
                 .allMatch(imported -> Stream.of(
                                 "java.",
-                                "javax.management",
                                 "org.osgi.framework",
                                 "org.osgi.service.cm",
                                 "org.osgi.service.component.runtime",

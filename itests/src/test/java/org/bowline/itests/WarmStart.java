@@ -81,7 +81,12 @@ final class WarmStart {
             leader.rest().upload(RandomFile.write(bases.resolve("other"), 1000, new Random(2)), "other");
             site.linkAll();
             leader.kill();
-            agent.stop(); // writes the archive
+            try {
+                agent.stop(); // writes the archive
+            } catch (IOException e) {
+                System.err.println("The tests will be slower, because there is no class archive: " + e.getMessage());
+                Files.deleteIfExists(folder.resolve(CLASSES));
+            }
             keep(agent.base().resolve("data"), folder);
         }
     }
