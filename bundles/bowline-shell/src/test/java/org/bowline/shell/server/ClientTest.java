@@ -233,8 +233,12 @@ class ClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"test:secret, Secret:, Nothing was changed", "test:drain, reading, Add -y"})
-    void ctrlDCancelsAPromptOfASingleCommandAndEndsItsInput(String command, String ready, String expected)
+    @CsvSource({
+        "test:secret, Secret:, '', Nothing was changed",
+        "test:secret, Secret:, half, Nothing was changed",
+        "test:drain, reading, '', Add -y"
+    })
+    void ctrlDCancelsAPromptOfASingleCommandAndEndsItsInput(String command, String ready, String typed, String expected)
             throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "util-linux is not installed");
         String line = "%s --base %s %s; echo code=$?"
@@ -243,7 +247,9 @@ class ClientTest {
         StringBuffer screen = pump(process.getInputStream());
 
         awaitText(screen, ready);
-        type(process.getOutputStream(), "\u0004");
+        type(
+                process.getOutputStream(),
+                typed.isEmpty() ? "\u0004" : typed + "\u0004\u0004"); // the first sends the text
 
         awaitText(screen, "code=");
         assertThat(screen.toString()).contains(expected).doesNotContain("length");

@@ -303,14 +303,14 @@ public final class CommandOutput {
         StringBuilder line = new StringBuilder();
         boolean typed = isInteractive(); // false once the input has ended
         int next = from.read();
-        if (next < 0 && typed) {
-            throw new Declined(); // the user pressed Ctrl-D
-        }
         for (; next >= 0 && next != '\n'; next = from.read()) {
             if (line.length() == MAX_INPUT_LINE) {
                 throw new RefusedException(Refusal.REQUEST_TOO_LARGE, "The input line is too long");
             }
             line.append((char) next);
+        }
+        if (next < 0 && typed) {
+            throw new Declined(); // the user pressed Ctrl-D, possibly after a part of the answer
         }
         return line.toString();
     }
