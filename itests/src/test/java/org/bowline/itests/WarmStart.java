@@ -72,9 +72,10 @@ final class WarmStart {
         Path bases = TestAgents.fresh("cold");
         try (Site site = new Site(TestAgents.home(), bases)) {
             Agent leader = site.start(TestAgents.agent("alpha"));
+            Path crashReport = folder.resolve("crash.log");
             Agent agent = site.add(TestAgents.agent("beta"))
                     .withJvmOption("-XX:ArchiveClassesAtExit=" + folder.resolve(CLASSES))
-                    .withJvmOption("-XX:ErrorFile=" + folder.resolve("crash.log"))
+                    .withJvmOption("-XX:ErrorFile=" + crashReport)
                     .start();
             site.awaitReady();
             agent.rest().upload(RandomFile.write(bases.resolve("own"), 1000, new Random(1)), "own");
@@ -84,6 +85,9 @@ final class WarmStart {
             try {
                 agent.stop(); // writes the archive
             } catch (IOException e) {
+                if (Files.notExists(crashReport)) {
+                    throw e;
+                }
                 System.err.println("The tests will be slower, because there is no class archive: " + e.getMessage());
                 Files.deleteIfExists(folder.resolve(CLASSES));
             }
