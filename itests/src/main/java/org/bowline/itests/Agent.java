@@ -24,7 +24,7 @@ public final class Agent implements AutoCloseable {
 
     private static final String JVM_OPTIONS = "BOWLINE_JVM_OPTS";
 
-    /** REST paths of modules that may start a moment after the agent reports that it is ready. */
+    /** REST paths of modules that may still be restarting after an update when the agent reports that it is ready. */
     private static final List<String> MODULE_PATHS = List.of("/cluster", "/config", "/updates", "/uploads");
 
     private final Path home;

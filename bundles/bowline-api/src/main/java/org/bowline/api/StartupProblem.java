@@ -18,6 +18,9 @@ public final class StartupProblem {
      */
     public static final String MODULE_PROPERTY = "bowline.hindrance";
 
+    /** The property of that supplier that is true until its module and the modules that need it have started. */
+    public static final String STARTING_PROPERTY = "bowline.starting";
+
     private StartupProblem() {}
 
     /**

@@ -101,11 +101,12 @@ public final class GroupStarter {
     }
 
     /**
-     * Returns the service properties. The installer does not report the agent as started while a module is still
+     * Returns the service properties. The agent is reported as neither started nor ready while a module is still
      * starting.
      */
     private static Dictionary<String, Object> properties(boolean starting) {
-        return new Hashtable<>(Map.of(StartupProblem.MODULE_PROPERTY, "group", "bowline.starting", starting));
+        return new Hashtable<>(
+                Map.of(StartupProblem.MODULE_PROPERTY, "group", StartupProblem.STARTING_PROPERTY, starting));
     }
 
     private void open() {

@@ -43,6 +43,14 @@ public final class Readiness implements Routes {
     @Nullable
     volatile Supplier<?> installer;
 
+    /** Pairing and the catalog may be the first of the services that a starting module activates. */
+    @Reference(
+            target = "(" + StartupProblem.STARTING_PROPERTY + "=true)",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Supplier<?> startingModule;
+
     @Reference(
             target = "(" + SiteCheck.COMBINED + "=true)",
             cardinality = ReferenceCardinality.OPTIONAL,
@@ -61,9 +69,9 @@ public final class Readiness implements Routes {
                 .returns(Health.class));
     }
 
-    /** Returns whether this host is ready to link and to store content. */
+    /** Returns whether this host has finished starting, and is ready to link and to store content. */
     boolean ready() {
-        return group != null && pairing != null && catalog != null;
+        return startingModule == null && group != null && pairing != null && catalog != null;
     }
 
     private boolean outage() {

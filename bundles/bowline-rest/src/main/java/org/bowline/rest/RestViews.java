@@ -28,7 +28,7 @@ final class RestViews {
     /**
      * The table of linked hosts.
      *
-     * @param ready whether this host is ready to link and to store content
+     * @param ready whether this host has finished starting, and is ready to link and to store content
      */
     record Hosts(List<HostRow> items, boolean ready) {}
 

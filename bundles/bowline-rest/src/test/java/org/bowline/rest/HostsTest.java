@@ -61,6 +61,14 @@ class HostsTest {
     }
 
     @Test
+    void isNotReadyUntilAllModulesHaveStarted() throws Exception {
+        api.modules.startingModule = () -> "";
+
+        assertThat(api.send(api.to("/health")).body())
+                .isEqualTo("{\"ready\":false,\"reason\":\"The agent is starting\",\"outage\":false}");
+    }
+
+    @Test
     void anOutageIsReportedWithoutDetailsAndDoesNotAffectReadiness() throws Exception {
         api.modules.site =
                 () -> List.of(new SiteCheck.Finding("application/shop", new Reason("Down", "Fix it"), "/shop", true));
