@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the plan that a user confirmed. A method that takes an approval plans again, calls {@link #check}, and
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Approval {
     /** Accepts any plan that needs no consent. Used by the agent's own actions. */
-    public static final Approval ANY = new Approval(null, Set.of());
+    public static final Approval ANY = new Approval(plan -> checkConsents(plan, Set.of()));
 
     /** The plan needs a consent that the caller has not given. */
     public static final RefusalType CONSENT_REQUIRED = RefusalType.of(
@@ -28,19 +27,24 @@ public final class Approval {
             "Review the plan and confirm it. In a script, name the consents with --accept, or with the REST parameter"
                     + " accept.");
 
-    private final @Nullable String fingerprint;
-    private final Set<String> accepted;
+    private final Condition condition;
 
-    private Approval(@Nullable String fingerprint, Set<String> accepted) {
-        this.fingerprint = fingerprint;
-        this.accepted = accepted;
+    /** Decides whether a plan is approved. It may be called on any thread and with locks held, so it must not block. */
+    @FunctionalInterface
+    public interface Condition {
+        /** @throws RefusedException if the plan is not approved */
+        void check(Plan plan) throws RefusedException;
+    }
+
+    private Approval(Condition condition) {
+        this.condition = condition;
     }
 
     /** Accepts any plan that needs no consents other than these, whose names are separated by commas. */
     public static Approval accepting(String names) {
         Set<String> accepted =
                 Arrays.stream(names.split(",")).map(String::strip).collect(Collectors.toSet());
-        return new Approval(null, accepted);
+        return new Approval(plan -> checkConsents(plan, accepted));
     }
 
     /** Accepts only plans that do the same as this one. */
@@ -50,27 +54,37 @@ public final class Approval {
 
     /** Accepts only plans with this fingerprint. An empty or malformed fingerprint matches no plan. */
     public static Approval ofFingerprint(String fingerprint) {
-        return new Approval(fingerprint, Set.of());
+        return new Approval(plan -> checkFingerprint(plan, fingerprint));
+    }
+
+    /** Accepts only those of this approval's plans that also meet a condition, which is checked first. */
+    public Approval requiring(Condition further) {
+        return new Approval(plan -> {
+            further.check(plan);
+            condition.check(plan);
+        });
     }
 
     /**
      * Checks that the plan may be executed.
      *
      * @throws RefusedException the plan's own refusal if it has one; otherwise {@code PLAN_CHANGED} if it is not the
-     *     confirmed plan, or {@link #CONSENT_REQUIRED}
+     *     confirmed plan, {@link #CONSENT_REQUIRED}, or the refusal of a {@linkplain #requiring further condition}
      */
     public void check(Plan current) throws RefusedException {
         RefusedException.throwIf(current.refused());
-        if (fingerprint == null) {
-            checkConsents(current);
-        } else if (!fingerprint.equals(current.fingerprint())) {
+        condition.check(current);
+    }
+
+    private static void checkFingerprint(Plan current, String fingerprint) throws RefusedException {
+        if (!fingerprint.equals(current.fingerprint())) {
             throw new RefusedException(
                     Refusal.PLAN_CHANGED,
                     "The plan \"" + current.title() + "\" differs from the confirmed plan, so nothing was changed");
         }
     }
 
-    private void checkConsents(Plan current) throws RefusedException {
+    private static void checkConsents(Plan current, Set<String> accepted) throws RefusedException {
         List<Plan.Consent> lacking = current.consents().stream()
                 .filter(consent -> !accepted.contains(consent.name()))
                 .toList();

@@ -99,6 +99,20 @@ class PlanTest {
     }
 
     @Test
+    void aFurtherConditionIsCheckedFirstAndGivesNoConsent() throws RefusedException {
+        Plan plan = restore().consent("one", "a").build();
+        Approval.Condition met = _ -> {};
+        Approval.Condition unmet = _ -> {
+            throw new RefusedException(Refusal.PLAN_CHANGED, "The plan has a new risk");
+        };
+
+        Approval.accepting("one").requiring(met).check(plan);
+        assertRefused(Approval.ANY.requiring(met), plan, Approval.CONSENT_REQUIRED);
+        assertRefused(Approval.ANY.requiring(unmet), plan, Refusal.PLAN_CHANGED);
+        assertRefused(Approval.of(plan).requiring(unmet), plan, Refusal.PLAN_CHANGED);
+    }
+
+    @Test
     void aRefusedPlanReportsItsOwnReason() {
         Plan refused = restore().refuse(NO_QUORUM).build();
 
