@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
 import org.bowline.api.group.Group;
-import org.bowline.api.plan.Approval;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
@@ -54,9 +53,8 @@ record ApplySteps(TargetSource source, SiteHistory history, Group group) impleme
                 if (objection.isPresent()) {
                     return failed(job, objection.get());
                 }
-                Approval approval = job.current().approval(target, run.actor());
                 attempt.check();
-                target.start(approval, run.actor());
+                target.start(job.current().approval(), run.actor());
             }
         }
         return Outcome.next(job.at(Phase.AWAIT));

@@ -1,10 +1,8 @@
 package org.bowline.site.plan;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bowline.api.Actor;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Approval;
@@ -48,16 +46,14 @@ public record PlannedStep(
 
     /**
      * Returns the approval for the step. Since the user has seen the plan, an upload may have changed the image that a
-     * tag refers to, and an earlier step may have caused a chart to ask for more privileges.
-     *
-     * @throws RefusedException if the module's plan now needs a consent that the user has not given
+     * tag refers to, and an earlier step may have caused a chart to ask for more privileges. The approval refuses a
+     * plan with such a change.
      */
-    public Approval approval(Target own, Actor actor) throws IOException {
-        Approval named = Approval.accepting(String.join(",", consents));
-        if (risks.isEmpty()) {
-            return named;
-        }
-        Plan now = own.plan(actor);
+    public Approval approval() {
+        return Approval.accepting(String.join(",", consents)).requiring(this::checkRisks);
+    }
+
+    private void checkRisks(Plan now) throws RefusedException {
         Optional<Plan.Consent> unseen =
                 now.consents().stream().filter(this::isNew).findFirst();
         if (unseen.isPresent()) {
@@ -67,8 +63,6 @@ public record PlannedStep(
                             + unseen.get().what()
                             + ". Apply the package again to review it");
         }
-        named.check(now);
-        return Approval.of(now);
     }
 
     /** An outline cannot list the privileges, so it has asked for all of them. */

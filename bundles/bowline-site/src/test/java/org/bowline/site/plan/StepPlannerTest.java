@@ -2,7 +2,6 @@ package org.bowline.site.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.util.List;
@@ -136,16 +135,14 @@ class StepPlannerTest {
     @ValueSource(strings = {Target.PRIVILEGES, TrustRule.UNSIGNED})
     void aStepDoesNotAcceptCodeOrAPrivilegeThatThePlanDidNotShow(String consent) throws IOException {
         first.consent = consent;
-        PlannedStep step = steps().get(0);
-        Approval earlier = step.approval(first, Actor.SYSTEM);
-        earlier.check(first.plan(Actor.SYSTEM));
+        Approval approval = steps().get(0).approval();
+        approval.check(first.plan(Actor.SYSTEM));
 
         first.risk = "Another risk";
 
         assertThatExceptionOfType(RefusedException.class)
-                .isThrownBy(() -> step.approval(first, Actor.SYSTEM))
+                .isThrownBy(() -> approval.check(first.plan(Actor.SYSTEM)))
                 .extracting(RefusedException::refusal)
                 .isEqualTo(Refusal.PLAN_CHANGED);
-        assertThatIOException().isThrownBy(() -> earlier.check(first.plan(Actor.SYSTEM)));
     }
 }
