@@ -115,6 +115,7 @@ public final class ApplyCommand extends OperationCommand {
             throw new UsageException(item.name() + " was added to the content, but is not a site package."
                     + " Create one with: bowline pack site.yaml");
         }
+        out.progress("Added %s to the content, where it stays even if you do not apply it", item.name());
         if (sent.isPresent()) { // the file has taken the place of the terminal
             out.progress("To answer questions about this package, run: bowline site:apply %s", item.digest());
         }
