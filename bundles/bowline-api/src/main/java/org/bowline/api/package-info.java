@@ -1,6 +1,6 @@
 /** Types that all modules use: actors, refusals, subscriptions and name validation. */
 @NullMarked
-@Version("3.0.0")
+@Version("3.1.0")
 package org.bowline.api;
 
 import org.jspecify.annotations.NullMarked;

@@ -13,7 +13,7 @@ import org.bowline.api.RefusedException;
  * then executes the decisions from which that plan was built. Immutable.
  *
  * <p>A user who confirms a displayed plan gives all its {@linkplain Plan#consents consents}. A caller that has not seen
- * the plan gives only those that it names.
+ * the plan gives only those that it names, and can restrict them with a {@linkplain #requiring further condition}.
  */
 public final class Approval {
     /** Accepts any plan that needs no consent. Used by the agent's own actions. */
