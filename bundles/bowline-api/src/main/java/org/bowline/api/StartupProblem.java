@@ -14,12 +14,15 @@ public final class StartupProblem {
 
     /**
      * The service property that identifies a {@link Supplier} of startup problems. A module that starts in a background
-     * thread registers such a supplier for the installer. The supplier returns an empty string if there is no problem.
+     * thread registers such a supplier. The supplier returns an empty string if there is no problem.
      */
     public static final String MODULE_PROPERTY = "bowline.hindrance";
 
     /** The property of that supplier that is true until its module and the modules that need it have started. */
     public static final String STARTING_PROPERTY = "bowline.starting";
+
+    /** The service filter that selects the suppliers of the modules that are still starting. */
+    public static final String STARTING_FILTER = "(" + STARTING_PROPERTY + "=true)";
 
     private StartupProblem() {}
 

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * the file {@code run/trouble}, because the shell may not be available yet.
  *
  * <p>A module that starts asynchronously reports its own problems by registering a text supplier with the property
- * {@code bowline.hindrance}. That service also has the property {@code bowline.starting=true} until the module has
- * started.
+ * {@code bowline.hindrance}. That service also has the property {@code bowline.starting=true} until the module and
+ * those that need it have started.
  */
 final class StartupProblems {
     private static final Logger LOG = LoggerFactory.getLogger(StartupProblems.class);

@@ -17,7 +17,9 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/** Reports whether the modules for linking and content are running, and serves {@code /api/v1/health}. Thread-safe. */
+/**
+ * Reports whether the agent has started and can link and store content, and serves {@code /api/v1/health}. Thread-safe.
+ */
 @Component(service = {Readiness.class, Routes.class})
 @RoutePaths("/health")
 public final class Readiness implements Routes {
@@ -45,7 +47,7 @@ public final class Readiness implements Routes {
 
     /** Pairing and the catalog may be the first of the services that a starting module activates. */
     @Reference(
-            target = "(" + StartupProblem.STARTING_PROPERTY + "=true)",
+            target = StartupProblem.STARTING_FILTER,
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     @Nullable

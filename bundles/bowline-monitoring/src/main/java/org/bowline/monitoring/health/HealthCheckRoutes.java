@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.bowline.api.StartupProblem;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.spi.metrics.MetricSource;
@@ -36,6 +38,13 @@ public final class HealthCheckRoutes implements Routes, MetricSource {
     @Nullable
     volatile Catalog catalog;
 
+    @Reference(
+            target = StartupProblem.STARTING_FILTER,
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    @Nullable
+    volatile Supplier<?> startingModule;
+
     @Activate
     public HealthCheckRoutes(@Reference HealthChecks checks) {
         this.checks = checks;
@@ -53,7 +62,7 @@ public final class HealthCheckRoutes implements Routes, MetricSource {
     private void run(Exchange exchange) throws IOException {
         List<HealthChecks.CheckResult> results =
                 checks.run(exchange.query("tags").orElse("*"));
-        boolean ready = pairing != null && catalog != null; // without these services, some checks are missing
+        boolean ready = startingModule == null && pairing != null && catalog != null; // or some checks are missing
         boolean healthy = ready && results.stream().allMatch(HealthChecks.CheckResult::healthy);
         exchange.respond(healthy ? 200 : 503, new Report(ready, healthy, results));
     }

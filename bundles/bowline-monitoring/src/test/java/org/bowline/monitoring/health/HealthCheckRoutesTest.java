@@ -69,6 +69,13 @@ class HealthCheckRoutesTest {
     }
 
     @Test
+    void aHostIsNotHealthyWhileAModuleIsStillStarting() throws IOException {
+        routes.startingModule = () -> "";
+
+        assertThat(get(Optional.of("disk")).status()).isEqualTo(503);
+    }
+
+    @Test
     void anUnknownTagIsRefused() {
         assertThatThrownBy(() -> get(Optional.of("dsik")))
                 .isInstanceOfSatisfying(
