@@ -111,11 +111,19 @@ class KubernetesRecoveryLongIT extends KubernetesScenario {
     void aWorkerIsReplaced() throws Exception {
         withoutFailedRequests(() -> {
             submit("POST", "/cluster/nodes/" + id(edge(4)) + "/replace", Map.of("by", id(edge(5))));
+            eventually(() -> assertThat(schedulableNodes()).doesNotContain("node/edge-4"));
+            assertThat(schedulableNodes()).as("when the old node is cordoned").contains("node/edge-5");
             eventually(() -> assertClean(edge(4)));
             awaitHealthy(NODES);
         });
 
         assertThat(kubectl("get nodes -o name").lines()).contains("node/edge-5").doesNotContain("node/edge-4");
+    }
+
+    private List<String> schedulableNodes() throws IOException {
+        return kubectl("get nodes -o name --field-selector spec.unschedulable=false")
+                .lines()
+                .toList();
     }
 
     @Test

@@ -307,7 +307,7 @@ final class ActiveNode implements PathChecks.Source {
     void checkExpel(Peer leaving, List<Cluster.Node> nodes) throws IOException {
         if (isLinked(leaving)
                 && !network.lost().contains(leaving)
-                && NodeRemoval.waitsForReplacement(leaving, nodes, spec, reports())) {
+                && NodeRemoval.waitsForReplacement(leaving, nodes, reports())) {
             throw new IOException("Waiting for the nodes that are joining");
         }
     }

@@ -38,13 +38,13 @@ public final class NodeRemoval {
     /**
      * Returns whether a node should keep working until a reachable node with the same role has joined. etcd admits no
      * member while another one is broken, so a broken node must not wait for its replacement.
+     *
+     * @param nodes from the group's state. The local {@link NodeSpec} learns of a replacement only a moment later
      */
-    public static boolean waitsForReplacement(
-            Peer leaving, List<Cluster.Node> nodes, NodeSpec spec, NodeReports.Snapshot reports) {
+    public static boolean waitsForReplacement(Peer leaving, List<Cluster.Node> nodes, NodeReports.Snapshot reports) {
         boolean replacementIsJoining = nodes.stream()
                 .filter(node -> node.role() == leaving.role() && node.stage().compareTo(Cluster.Stage.JOINED) < 0)
-                .flatMap(node -> spec.node(node.host()).stream())
-                .anyMatch(reports::isReachable);
+                .anyMatch(node -> reports.isReachable(node.host()));
         NodeReports.Report report = reports.of(leaving);
         boolean working = report.runs("kubelet")
                 && (leaving.role() == NodeRole.WORKER || report.etcd().hasQuorum());

@@ -157,14 +157,18 @@ public final class NodeReports {
         }
 
         public boolean isReachable(Peer node) {
-            return reachable(node).isPresent();
+            return isReachable(node.host());
+        }
+
+        public boolean isReachable(HostId host) {
+            return reachable(host).isPresent();
         }
 
         /** Returns the control-plane nodes that report that they hold the virtual IP, in order of preference. */
         public List<Peer> virtualIpHolders(NodeSpec spec) {
             return spec.controlPlane().stream()
                     .filter(node -> spec.config().virtualIp().isPresent()
-                            && reachable(node)
+                            && reachable(node.host())
                                     .flatMap(report -> report.text(VIRTUAL_IP))
                                     .equals(spec.config().virtualIp()))
                     .toList();
@@ -180,16 +184,16 @@ public final class NodeReports {
         /** Returns whether the API server of a reachable control-plane node has responded after that recovery. */
         public boolean hasServed(NodeSpec spec, long epoch) {
             return spec.controlPlane().stream()
-                    .flatMap(node -> reachable(node).flatMap(report -> report.text(EPOCH)).stream())
+                    .flatMap(node -> reachable(node.host()).flatMap(report -> report.text(EPOCH)).stream())
                     .anyMatch(Long.toString(epoch)::equals);
         }
 
         private <T> Optional<T> read(Peer node, String key, Class<T> type) {
-            return reachable(node).flatMap(report -> report.text(key)).flatMap(json -> Json.parse(json, type));
+            return reachable(node.host()).flatMap(report -> report.text(key)).flatMap(json -> Json.parse(json, type));
         }
 
-        private Optional<PresenceReport> reachable(Peer node) {
-            return Optional.ofNullable(hosts.get(node.host())).filter(PresenceReport::reachable);
+        private Optional<PresenceReport> reachable(HostId host) {
+            return Optional.ofNullable(hosts.get(host)).filter(PresenceReport::reachable);
         }
     }
 }

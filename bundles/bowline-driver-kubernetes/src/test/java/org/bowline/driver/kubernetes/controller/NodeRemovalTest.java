@@ -30,16 +30,14 @@ class NodeRemovalTest {
         Cluster.Node third = new Cluster.Node(
                 THIRD.host(), 1, roleOfThird, false, stageOfThird, "", 0, THIRD.name(), THIRD.number(), false);
         return NodeRemoval.waitsForReplacement(
-                leaving,
-                List.of(third),
-                cluster.spec(FIRST),
-                cluster.reports(FIRST).snapshot());
+                leaving, List.of(third), cluster.reports(FIRST).snapshot());
     }
 
     @Test
     void aWorkingNodeWaitsOnlyForAReachableJoiningNodeWithItsRole() throws IOException {
         assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING)).isTrue();
         assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING)).isTrue();
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.WAITING)).isTrue();
         assertThat(waits(SECOND, NodeRole.WORKER, Cluster.Stage.JOINING)).isFalse();
         assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINED)).isFalse();
 
