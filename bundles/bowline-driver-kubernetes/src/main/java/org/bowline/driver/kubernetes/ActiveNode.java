@@ -304,10 +304,10 @@ final class ActiveNode implements PathChecks.Source {
     }
 
     /** Throws while a node that is not lost must stay until its replacement has joined. */
-    void checkExpel(Peer leaving, List<Cluster.Node> nodes) throws IOException {
+    void checkExpel(Peer leaving, Cluster cluster) throws IOException {
         if (isLinked(leaving)
                 && !network.lost().contains(leaving)
-                && NodeRemoval.waitsForReplacement(leaving, nodes, reports())) {
+                && NodeRemoval.waitsForReplacement(leaving, cluster, reports())) {
             throw new IOException("Waiting for the nodes that are joining");
         }
     }

@@ -329,7 +329,10 @@ public final class KubernetesDriver implements RoleDriver {
         if (leaving.host().equals(own.self().host())) {
             throw new IOException("Waiting for another control-plane node to be running");
         }
-        self.checkExpel(leaving, cluster().map(Cluster::nodes).orElse(List.of()));
+        Optional<Cluster> cluster = cluster();
+        if (cluster.isPresent()) {
+            self.checkExpel(leaving, cluster.get());
+        }
     }
 
     @Override

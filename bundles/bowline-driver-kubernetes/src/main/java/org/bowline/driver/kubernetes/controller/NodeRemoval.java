@@ -36,15 +36,17 @@ public final class NodeRemoval {
     }
 
     /**
-     * Returns whether a node should keep working until a reachable node with the same role has joined. etcd admits no
-     * member while another one is broken, so a broken node must not wait for its replacement.
+     * Returns whether a node should keep working until its replacement has joined. That is its successor, which may
+     * only be rebooting, or any reachable node with the same role. etcd admits no member while another one is broken,
+     * so a broken node must not wait for its replacement.
      *
-     * @param nodes from the group's state. The local {@link NodeSpec} learns of a replacement only a moment later
+     * @param cluster from the group's state. The local {@link NodeSpec} learns of a replacement only a moment later
      */
-    public static boolean waitsForReplacement(Peer leaving, List<Cluster.Node> nodes, NodeReports.Snapshot reports) {
-        boolean replacementIsJoining = nodes.stream()
-                .filter(node -> node.role() == leaving.role() && node.stage().compareTo(Cluster.Stage.JOINED) < 0)
-                .anyMatch(node -> reports.isReachable(node.host()));
+    public static boolean waitsForReplacement(Peer leaving, Cluster cluster, NodeReports.Snapshot reports) {
+        Stream<Cluster.Node> reachable = cluster.nodes().stream()
+                .filter(node -> node.role() == leaving.role() && reports.isReachable(node.host()));
+        boolean replacementIsJoining = Stream.concat(cluster.successorOf(leaving.host()).stream(), reachable)
+                .anyMatch(node -> node.stage().compareTo(Cluster.Stage.JOINED) < 0);
         NodeReports.Report report = reports.of(leaving);
         boolean working = report.runs("kubelet")
                 && (leaving.role() == NodeRole.WORKER || report.etcd().hasQuorum());

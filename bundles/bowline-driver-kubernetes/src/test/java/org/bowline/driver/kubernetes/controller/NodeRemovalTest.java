@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
+import org.bowline.api.cluster.Handover;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.EtcdState;
@@ -26,15 +28,17 @@ class NodeRemovalTest {
 
     NodeRemovalTest() throws IOException {}
 
-    private boolean waits(Peer leaving, NodeRole roleOfThird, Cluster.Stage stageOfThird) throws IOException {
+    private boolean waits(Peer leaving, NodeRole roleOfThird, Cluster.Stage stageOfThird, Handover... handovers) {
         Cluster.Node third = new Cluster.Node(
                 THIRD.host(), 1, roleOfThird, false, stageOfThird, "", 0, THIRD.name(), THIRD.number(), false);
+        Cluster stored =
+                cluster.stored().with(Cluster.Phase.RUNNING, List.of(third)).withHandovers(List.of(handovers));
         return NodeRemoval.waitsForReplacement(
-                leaving, List.of(third), cluster.reports(FIRST).snapshot());
+                leaving, stored, cluster.reports(FIRST).snapshot());
     }
 
     @Test
-    void aWorkingNodeWaitsOnlyForAReachableJoiningNodeWithItsRole() throws IOException {
+    void aWorkingNodeWaitsForAReachableJoiningNodeWithItsRole() throws IOException {
         assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING)).isTrue();
         assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING)).isTrue();
         assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.WAITING)).isTrue();
@@ -43,6 +47,23 @@ class NodeRemovalTest {
 
         cluster.powerOff(THIRD);
         assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING)).isFalse();
+    }
+
+    @Test
+    void aWorkingNodeWaitsForItsSuccessorEvenIfThatIsUnreachable() {
+        Handover handover = new Handover(WORKER.host(), THIRD.host(), Map.of(), "");
+        cluster.powerOff(THIRD);
+
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING, handover))
+                .isTrue();
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINED, handover))
+                .isFalse();
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.LEAVING, handover))
+                .isFalse();
+
+        cluster.powerOff(WORKER);
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING, handover))
+                .isFalse();
     }
 
     /** etcd has a member for each of the three control-plane nodes, but the group has forgotten the third node. */
