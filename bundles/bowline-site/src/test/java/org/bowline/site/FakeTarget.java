@@ -72,7 +72,8 @@ public final class FakeTarget implements Target {
     }
 
     @Override
-    public void start(Approval approval, Actor actor) {
+    public void start(Approval approval, Actor actor) throws RefusedException {
+        approval.check(plan(actor));
         starts.add(approval);
         current = desired;
     }

@@ -59,9 +59,8 @@ public record PlannedStep(
         if (unseen.isPresent()) {
             throw new RefusedException(
                     Refusal.PLAN_CHANGED,
-                    "The step needs a consent that the plan did not show: "
-                            + unseen.get().what()
-                            + ". Apply the package again to review it");
+                    "It needs a consent that the plan did not show: "
+                            + unseen.get().what());
         }
     }
 

@@ -147,7 +147,7 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
         if (application.privileged()) {
             plan.consent(
                     PRIVILEGES,
-                    name() + " gets every privilege that its chart asks for, which can include control of all hosts");
+                    "The application gets every privilege that its chart asks for, which can include control of all hosts");
         }
         if (needsReview(found)) {
             plan.warning("The application is installed or has data, so the operation stops before this step."
