@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -45,7 +46,11 @@ public final class NodeRemoval {
     public static boolean waitsForReplacement(Peer leaving, Cluster cluster, NodeReports.Snapshot reports) {
         Stream<Cluster.Node> reachable = cluster.nodes().stream()
                 .filter(node -> node.role() == leaving.role() && reports.isReachable(node.host()));
-        boolean replacementIsJoining = Stream.concat(cluster.successorOf(leaving.host()).stream(), reachable)
+        // A leaving node gets no new keys. A rotation can skip a worker, but has to wait for a control-plane node.
+        boolean blocksRotation =
+                leaving.role() == NodeRole.CONTROL_PLANE && cluster.rotation().unfinished();
+        Optional<Cluster.Node> successor = blocksRotation ? Optional.empty() : cluster.successorOf(leaving.host());
+        boolean replacementIsJoining = Stream.concat(successor.stream(), reachable)
                 .anyMatch(node -> node.stage().compareTo(Cluster.Stage.JOINED) < 0);
         NodeReports.Report report = reports.of(leaving);
         boolean working = report.runs("kubelet")

@@ -18,6 +18,7 @@ import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.api.cluster.Cluster;
 import org.bowline.api.cluster.Handover;
 import org.bowline.api.cluster.NodeRole;
+import org.bowline.api.cluster.RotationProgress;
 import org.bowline.driver.kubernetes.client.Etcd;
 import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.TestCluster;
@@ -25,14 +26,17 @@ import org.junit.jupiter.api.Test;
 
 class NodeRemovalTest {
     private final TestCluster cluster = new TestCluster();
+    private RotationProgress rotation = RotationProgress.NONE;
 
     NodeRemovalTest() throws IOException {}
 
     private boolean waits(Peer leaving, NodeRole roleOfThird, Cluster.Stage stageOfThird, Handover... handovers) {
         Cluster.Node third = new Cluster.Node(
                 THIRD.host(), 1, roleOfThird, false, stageOfThird, "", 0, THIRD.name(), THIRD.number(), false);
-        Cluster stored =
-                cluster.stored().with(Cluster.Phase.RUNNING, List.of(third)).withHandovers(List.of(handovers));
+        Cluster stored = cluster.stored()
+                .withRotation(rotation)
+                .with(Cluster.Phase.RUNNING, List.of(third))
+                .withHandovers(List.of(handovers));
         return NodeRemoval.waitsForReplacement(
                 leaving, stored, cluster.reports(FIRST).snapshot());
     }
@@ -64,6 +68,22 @@ class NodeRemovalTest {
         cluster.powerOff(WORKER);
         assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING, handover))
                 .isFalse();
+    }
+
+    @Test
+    void anUnreachableSuccessorDoesNotDelayARotation() {
+        Handover ofMember = new Handover(SECOND.host(), THIRD.host(), Map.of(), "");
+        Handover ofWorker = new Handover(WORKER.host(), THIRD.host(), Map.of(), "");
+        cluster.powerOff(THIRD);
+        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.WAITING, ofMember))
+                .isTrue();
+
+        rotation = rotation.request();
+
+        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.WAITING, ofMember))
+                .isFalse();
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.WAITING, ofWorker))
+                .isTrue();
     }
 
     /** etcd has a member for each of the three control-plane nodes, but the group has forgotten the third node. */
