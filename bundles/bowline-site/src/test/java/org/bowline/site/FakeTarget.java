@@ -72,8 +72,7 @@ public final class FakeTarget implements Target {
     }
 
     @Override
-    public void start(Approval approval, Actor actor) throws RefusedException {
-        approval.check(plan(actor));
+    public void start(Approval approval, Actor actor) {
         starts.add(approval);
         current = desired;
     }

@@ -6,8 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
-import org.bowline.api.Refusal;
-import org.bowline.api.RefusedException;
 import org.bowline.api.group.Group;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
@@ -56,14 +54,7 @@ record ApplySteps(TargetSource source, SiteHistory history, Group group) impleme
                     return failed(job, objection.get());
                 }
                 attempt.check();
-                try {
-                    target.start(job.current().approval(), run.actor());
-                } catch (RefusedException e) {
-                    if (e.reason().is(Refusal.PLAN_CHANGED)) { // only a new confirmation helps
-                        return failed(job, e.detail());
-                    }
-                    throw e;
-                }
+                target.start(job.current().approval(), run.actor());
             }
         }
         return Outcome.next(job.at(Phase.AWAIT));

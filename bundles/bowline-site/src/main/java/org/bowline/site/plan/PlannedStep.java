@@ -59,7 +59,7 @@ public record PlannedStep(
         if (unseen.isPresent()) {
             throw new RefusedException(
                     Refusal.PLAN_CHANGED,
-                    "It needs a consent that the plan did not show: "
+                    "The step needs a consent that the plan did not show: "
                             + unseen.get().what());
         }
     }

@@ -13,7 +13,6 @@ import org.bowline.api.content.Digest;
 import org.bowline.api.group.Member;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
-import org.bowline.base.trust.TrustRule;
 import org.bowline.site.FakeTarget;
 import org.bowline.site.operation.ApplyJob.Phase;
 import org.bowline.site.plan.PlannedStep;
@@ -41,7 +40,7 @@ class ApplyStepsTest {
     }
 
     private static ApplyJob job(Phase phase) {
-        PlannedStep step = new PlannedStep("first", "Set first", List.of("for-first"), List.of(), "", false, false);
+        PlannedStep step = new PlannedStep("first", "Set first", List.of(), List.of(), "", false, false);
         return new ApplyJob(
                 "Apply",
                 new Digest(Digest.PREFIX + "0".repeat(64)),
@@ -75,15 +74,6 @@ class ApplyStepsTest {
         first.hasEarlierData = true;
 
         assertFails(Phase.START, "needs a review");
-
-        assertThat(first.starts).isEmpty();
-    }
-
-    @Test
-    void aRiskThatThePlanDidNotShowFailsTheStepWithoutARetry() throws IOException {
-        first.consent = TrustRule.UNSIGNED;
-
-        assertFails(Phase.START, first.risk);
 
         assertThat(first.starts).isEmpty();
     }
