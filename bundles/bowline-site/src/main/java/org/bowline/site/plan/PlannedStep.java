@@ -47,7 +47,8 @@ public record PlannedStep(
     /**
      * Returns the approval for the step. Since the user has seen the plan, an upload may have changed the image that a
      * tag refers to, and an earlier step may have caused a chart to ask for more privileges. The approval refuses a
-     * plan with such a change.
+     * plan with such a change. The step is still retried, because a failed check of a chart's pods asks for a consent
+     * too.
      */
     public Approval approval() {
         return Approval.accepting(String.join(",", consents)).requiring(this::checkRisks);
