@@ -329,10 +329,7 @@ public final class KubernetesDriver implements RoleDriver {
         if (leaving.host().equals(own.self().host())) {
             throw new IOException("Waiting for another control-plane node to be running");
         }
-        Optional<Cluster> cluster = cluster();
-        if (cluster.isPresent()) {
-            self.checkExpel(leaving, cluster.get());
-        }
+        self.checkExpel(leaving, cluster().orElseThrow(() -> new IOException("Waiting for the cluster's state")));
     }
 
     @Override
