@@ -10,6 +10,7 @@ import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.pairing.ReachabilityCheck;
+import org.bowline.spi.monitoring.Readiness;
 import org.bowline.spi.rest.EventSource;
 import org.bowline.spi.rest.EventTopic;
 import org.bowline.spi.rest.Exchange;

@@ -68,7 +68,7 @@ public final class TestApi implements AutoCloseable {
     final MemorySettings config = new MemorySettings();
     final FakeTransports transports = new FakeTransports();
     final TestIdentity identity = new TestIdentity();
-    final Readiness modules = new Readiness();
+    final HealthRoutes modules = new HealthRoutes();
     final AtomicLong nanos = new AtomicLong(); // the hub's clock
     final EventHub hub;
     final MemoryAudit audit = new MemoryAudit(identity.id());

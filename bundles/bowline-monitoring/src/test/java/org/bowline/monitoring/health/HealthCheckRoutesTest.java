@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.felix.hc.api.Result;
 import org.bowline.api.RefusedException;
-import org.bowline.api.content.Catalog;
-import org.bowline.api.pairing.Pairing;
 import org.bowline.base.json.Json;
 import org.bowline.spi.metrics.Metrics;
 import org.bowline.spi.rest.Exchange;
@@ -22,14 +20,13 @@ import tools.jackson.databind.JsonNode;
 
 class HealthCheckRoutesTest {
     private final HealthChecks checks = new HealthChecks();
-    private final HealthCheckRoutes routes = new HealthCheckRoutes(checks);
+    private boolean ready = true;
+    private final HealthCheckRoutes routes = new HealthCheckRoutes(checks, () -> ready);
 
     private record Response(int status, JsonNode body) {}
 
     @BeforeEach
-    void startModules() {
-        routes.pairing = TestServices.proxy(Pairing.class, (self, method, arguments) -> null);
-        routes.catalog = TestServices.proxy(Catalog.class, (self, method, arguments) -> null);
+    void registerChecks() {
         checks.checks = List.of(check("disk", Result.Status.OK), check("ups", Result.Status.CRITICAL));
     }
 
@@ -59,20 +56,13 @@ class HealthCheckRoutesTest {
     }
 
     @Test
-    void aHostIsNotHealthyWhileTheChecksOfACoreModuleAreMissing() throws IOException {
-        routes.catalog = null;
+    void aHostIsNotHealthyUntilItIsReady() throws IOException {
+        ready = false;
 
         Response response = get(Optional.of("disk"));
 
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body().path("ready")).hasToString("false");
-    }
-
-    @Test
-    void aHostIsNotHealthyWhileAModuleIsStillStarting() throws IOException {
-        routes.startingModule = () -> "";
-
-        assertThat(get(Optional.of("disk")).status()).isEqualTo(503);
     }
 
     @Test

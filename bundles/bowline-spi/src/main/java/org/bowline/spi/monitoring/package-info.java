@@ -1,6 +1,6 @@
 /** The extension points for site-wide health checks and support bundles. */
 @NullMarked
-@Version("2.4.0")
+@Version("2.5.0")
 package org.bowline.spi.monitoring;
 
 import org.jspecify.annotations.NullMarked;

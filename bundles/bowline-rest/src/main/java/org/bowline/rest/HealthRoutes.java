@@ -6,6 +6,7 @@ import org.bowline.api.StartupProblem;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.group.Group;
 import org.bowline.api.pairing.Pairing;
+import org.bowline.spi.monitoring.Readiness;
 import org.bowline.spi.monitoring.SiteCheck;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.rest.Route;
@@ -20,9 +21,9 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /**
  * Reports whether the agent has started and can link and store content, and serves {@code /api/v1/health}. Thread-safe.
  */
-@Component(service = {Readiness.class, Routes.class})
+@Component
 @RoutePaths("/health")
-public final class Readiness implements Routes {
+public final class HealthRoutes implements Readiness, Routes {
     /** @param outage whether a site check reports an outage. It has no details, because anyone can read it */
     private record Health(boolean ready, String reason, boolean outage) {}
 
@@ -71,8 +72,8 @@ public final class Readiness implements Routes {
                 .returns(Health.class));
     }
 
-    /** Returns whether this host has finished starting, and is ready to link and to store content. */
-    boolean ready() {
+    @Override
+    public boolean ready() {
         return startingModule == null && group != null && pairing != null && catalog != null;
     }
 
