@@ -201,7 +201,10 @@ public final class KeyRotation {
         if (coordinator.isEmpty()) {
             cleanupDue = false;
             if (storedState().filter(own -> !own.isFinalFor(spec.secretHash())).isPresent()) {
-                progress = Optional.of("Waiting for a control-plane node that stays in the cluster to get the keys");
+                progress = Optional.of("Waiting for a control-plane node that stays in the cluster to get the keys"
+                        + (spec.controlPlane().stream().anyMatch(spec::isLeaving)
+                                ? ". To keep a node that is being replaced, use op:cancel"
+                                : ""));
             }
             return;
         }

@@ -316,7 +316,8 @@ class KeyRotationTest {
 
         rounds(3);
 
-        assertThat(agents.get(FIRST).rotation.progress()).isPresent();
+        assertThat(agents.get(FIRST).rotation.progress())
+                .hasValueSatisfying(progress -> assertThat(progress).contains("op:cancel"));
     }
 
     @Test
