@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.api.cluster.Assignment.Peer;
@@ -37,25 +36,33 @@ public final class NodeRemoval {
     }
 
     /**
-     * Returns whether a node should keep working until its replacement has joined. That is its successor, which may
-     * only be rebooting, or any reachable node with the same role. etcd admits no member while another one is broken,
-     * so a broken node must not wait for its replacement.
+     * Returns whether a node should stay until its replacement has joined. That is its successor, which may only be
+     * rebooting, or any reachable node with the same role. A node waits only while its removal can still be cancelled.
      *
      * @param cluster from the group's state. The local {@link NodeSpec} learns of a replacement only a moment later
      */
     public static boolean waitsForReplacement(Peer leaving, Cluster cluster, NodeReports.Snapshot reports) {
-        Stream<Cluster.Node> reachable = cluster.nodes().stream()
-                .filter(node -> node.role() == leaving.role() && reports.isReachable(node.host()));
-        // A leaving node gets no new keys. A rotation can skip a worker, but has to wait for a control-plane node.
-        boolean blocksRotation =
-                leaving.role() == NodeRole.CONTROL_PLANE && cluster.rotation().unfinished();
-        Optional<Cluster.Node> successor = blocksRotation ? Optional.empty() : cluster.successorOf(leaving.host());
-        boolean replacementIsJoining = Stream.concat(successor.stream(), reachable)
-                .anyMatch(node -> node.stage().compareTo(Cluster.Stage.JOINED) < 0);
+        if (cluster.node(leaving.host()).filter(Cluster.Node::evacuating).isEmpty()) {
+            return false;
+        }
+        boolean awaitsSuccessor = cluster.successorOf(leaving.host()).stream().anyMatch(NodeRemoval::hasNotJoined);
+        boolean anotherIsJoining = cluster.nodes().stream()
+                .filter(node -> node.role() == leaving.role() && reports.isReachable(node.host()))
+                .anyMatch(NodeRemoval::hasNotJoined);
         NodeReports.Report report = reports.of(leaving);
-        boolean working = report.runs("kubelet")
-                && (leaving.role() == NodeRole.WORKER || report.etcd().hasQuorum());
-        return replacementIsJoining && working;
+        if (leaving.role() == NodeRole.WORKER) {
+            // Its kubelet may only be restarting, for example with new keys.
+            return (awaitsSuccessor && reports.isReachable(leaving)) || (anotherIsJoining && report.runs("kubelet"));
+        }
+        // etcd admits no member while another one is broken. A rotation cannot finish until this node has left.
+        boolean mayStay = report.runs("kubelet")
+                && report.etcd().hasQuorum()
+                && !cluster.rotation().running();
+        return mayStay && (awaitsSuccessor || anotherIsJoining);
+    }
+
+    private static boolean hasNotJoined(Cluster.Node node) {
+        return node.stage().compareTo(Cluster.Stage.JOINED) < 0;
     }
 
     /**

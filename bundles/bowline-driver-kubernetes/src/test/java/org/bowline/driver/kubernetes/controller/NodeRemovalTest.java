@@ -27,15 +27,17 @@ import org.junit.jupiter.api.Test;
 class NodeRemovalTest {
     private final TestCluster cluster = new TestCluster();
     private RotationProgress rotation = RotationProgress.NONE;
+    private boolean evacuating = true;
 
     NodeRemovalTest() throws IOException {}
 
     private boolean waits(Peer leaving, NodeRole roleOfThird, Cluster.Stage stageOfThird, Handover... handovers) {
         Cluster.Node third = new Cluster.Node(
                 THIRD.host(), 1, roleOfThird, false, stageOfThird, "", 0, THIRD.name(), THIRD.number(), false);
+        Cluster.Node old = cluster.stored().node(leaving.host()).orElseThrow().leaving(evacuating);
         Cluster stored = cluster.stored()
                 .withRotation(rotation)
-                .with(Cluster.Phase.RUNNING, List.of(third))
+                .with(Cluster.Phase.RUNNING, List.of(old, third))
                 .withHandovers(List.of(handovers));
         return NodeRemoval.waitsForReplacement(
                 leaving, stored, cluster.reports(FIRST).snapshot());
@@ -71,18 +73,37 @@ class NodeRemovalTest {
     }
 
     @Test
-    void anUnreachableSuccessorDoesNotDelayARotation() {
+    void aWorkerWaitsForItsSuccessorEvenIfItsKubeletIsDown() throws IOException {
+        Handover handover = new Handover(WORKER.host(), THIRD.host(), Map.of(), "");
+        cluster.report(WORKER, EtcdState.UNKNOWN, "kubelet");
+
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING, handover))
+                .isTrue();
+    }
+
+    @Test
+    void aNodeThatCanNoLongerBeKeptDoesNotWait() {
+        Handover handover = new Handover(WORKER.host(), THIRD.host(), Map.of(), "");
+        evacuating = false;
+
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING, handover))
+                .isFalse();
+        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING)).isFalse();
+    }
+
+    @Test
+    void onlyAWorkerWaitsOnceARotationHasStarted() {
         Handover ofMember = new Handover(SECOND.host(), THIRD.host(), Map.of(), "");
         Handover ofWorker = new Handover(WORKER.host(), THIRD.host(), Map.of(), "");
-        cluster.powerOff(THIRD);
-        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.WAITING, ofMember))
+        rotation = rotation.request();
+        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING, ofMember))
                 .isTrue();
 
-        rotation = rotation.request();
+        rotation = new RotationProgress(false, true, rotation.generation());
 
-        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.WAITING, ofMember))
+        assertThat(waits(SECOND, NodeRole.CONTROL_PLANE, Cluster.Stage.JOINING, ofMember))
                 .isFalse();
-        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.WAITING, ofWorker))
+        assertThat(waits(WORKER, NodeRole.WORKER, Cluster.Stage.JOINING, ofWorker))
                 .isTrue();
     }
 
