@@ -16,6 +16,7 @@ import org.bowline.api.cluster.ClusterView.Candidate;
 import org.bowline.api.cluster.ClusterView.Details;
 import org.bowline.api.cluster.ClusterView.NodeState;
 import org.bowline.api.cluster.Handover;
+import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.cluster.RoleDriver;
 import org.bowline.api.cluster.RoleState;
 import org.bowline.api.group.Member;
@@ -131,6 +132,8 @@ record ClusterViews(
                     reason.isEmpty() || reason.equals(rotation.get()) ? rotation.get() : rotation.get() + ". " + reason;
         } else if (snapshot.isStolen(node.host())) {
             reason = "The host was stolen, and is unlinked" + (reason.isEmpty() ? "" : ". " + reason);
+        } else if (rotation.isPresent() && state == NodeState.LEAVING && holdsUpRotation(cluster, node)) {
+            reason = (reason.isEmpty() ? "" : reason + ". ") + "Key rotation: " + rotation.get();
         }
         return new ClusterView.Node(
                 node.host(),
@@ -146,6 +149,13 @@ record ClusterViews(
                         .map(Cluster.Provider::title),
                 snapshot.view().voters().contains(node.host()),
                 checks.toChange().or(() -> checks.toRemove(node.host())));
+    }
+
+    /** A leaving control-plane node keeps its old keys, and may be the only node that can report on the rotation. */
+    private static boolean holdsUpRotation(Cluster cluster, Node leaving) {
+        return leaving.role() == NodeRole.CONTROL_PLANE
+                && cluster.phase() == Phase.RUNNING
+                && cluster.rotation().running();
     }
 
     private NodeState state(Cluster cluster, Node node, Optional<RoleState> role) {

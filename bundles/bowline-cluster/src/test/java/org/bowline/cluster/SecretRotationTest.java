@@ -40,6 +40,20 @@ class SecretRotationTest extends RotationScenario {
     }
 
     @Test
+    void aLeavingControlPlaneNodeShowsWhatTheRotationIsWaitingFor() throws IOException {
+        List.of(a, b).forEach(agent -> agent.driver.cannotExpel = Set.of("c"));
+        c.driver.rotation = Optional.of("Waiting for the keys");
+        a.change(ROTATE);
+        awaitNewSecret(Set.of(first), a, b, c, d);
+
+        a.change(new ClusterChange.Remove(c.id()));
+
+        soon(() -> assertThat(operation(a).steps())
+                .extracting(Operation.Step::message)
+                .anySatisfy(message -> assertThat(message).contains("cannot expel c", "Waiting for the keys")));
+    }
+
+    @Test
     void aFailedNodeCanBeRestartedDuringARotation() throws IOException {
         c.driver.rotation = Optional.of("Trusting the new keys");
         c.driver.broken = true;
