@@ -308,7 +308,8 @@ final class ActiveNode implements PathChecks.Source {
         if (isLinked(leaving)
                 && !network.lost().contains(leaving)
                 && NodeRemoval.waitsForReplacement(leaving, cluster, reports())) {
-            throw new IOException("Waiting for the nodes that are joining. To continue without one of them, remove it");
+            throw new IOException("Waiting for the nodes that are joining. To keep this node, use op:cancel."
+                    + " To let it leave without one of them, remove that one");
         }
     }
 
