@@ -171,13 +171,12 @@ public final class KeyRotation {
         }
         long elapsed = now - lastRound;
         lastRound = now;
-        Optional<Peer> awaited =
-                rules.awaited(ring, node -> waited.getOrDefault(node.host(), 0L) >= PATIENCE.toNanos());
+        Optional<Peer> awaited = rules.awaited(ring, this::isOverdue);
         if (awaited.isPresent()) {
+            activity = rules.describeWait(awaited.get(), isOverdue(awaited.get()));
             waited.merge(awaited.get().host(), elapsed, Long::sum);
             allDoneFor = 0;
             turn = awaited.get().name();
-            activity = rules.describeWait(awaited.get());
             return;
         }
         allDoneFor += elapsed;
@@ -193,6 +192,10 @@ public final class KeyRotation {
                     "Key rotation: {}",
                     next.stage() == Stage.STABLE ? "Completed" : next.stage().activity());
         }
+    }
+
+    private boolean isOverdue(Peer node) {
+        return waited.getOrDefault(node.host(), 0L) >= PATIENCE.toNanos();
     }
 
     private void review(RotationRules rules) throws IOException {

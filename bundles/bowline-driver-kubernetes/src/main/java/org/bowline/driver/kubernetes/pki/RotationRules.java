@@ -91,12 +91,19 @@ record RotationRules(NodeSpec spec, NodeReports.Snapshot reports, List<Peer> los
         return report.runsWith(ring.ids()) && report.secretHash().equals(spec.secretHash());
     }
 
-    /** Explains the wait for a node, as a clause. */
-    String describeWait(Peer node) {
+    /**
+     * Explains the wait for a node, as a clause.
+     *
+     * @param overdue whether the node has used up its time
+     */
+    String describeWait(Peer node, boolean overdue) {
         if (!reports.isReachable(node)) {
             return "waiting for " + node.name() + ", which is unreachable. Bring it back, or remove the node";
         }
-        return "waiting for " + node.name() + (spec.isLeaving(node) ? " to leave the cluster" : "");
+        if (node.role() == NodeRole.CONTROL_PLANE && spec.isLeaving(node)) {
+            return "waiting for " + node.name() + " to leave the cluster";
+        }
+        return "waiting for " + node.name() + (overdue ? ", which is overdue. Repair it, or remove the node" : "");
     }
 
     /** Returns whether a node has removed the keys before this ring's from the Kubernetes objects. */

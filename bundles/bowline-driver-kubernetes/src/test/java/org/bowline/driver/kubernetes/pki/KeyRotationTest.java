@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import org.bowline.api.cluster.Assignment.Peer;
 import org.bowline.driver.kubernetes.controller.Attempts;
+import org.bowline.driver.kubernetes.model.EtcdState;
 import org.bowline.driver.kubernetes.model.KeyReport;
 import org.bowline.driver.kubernetes.model.KeyState;
 import org.bowline.driver.kubernetes.model.NodePaths;
@@ -260,6 +261,21 @@ class KeyRotationTest {
 
         assertThat(agents.get(FIRST).file.require().version()).isZero();
         assertThat(agents.get(WORKER).rotation.progress().orElseThrow()).contains("b, which is unreachable");
+    }
+
+    @Test
+    void itSuggestsRemovingABrokenNodeThatEtcdNeedsOnlyOnceThatIsOverdue() throws IOException {
+        for (Peer node : List.of(SECOND, THIRD)) {
+            agents.get(node).broken = true;
+            cluster.report(node, EtcdState.NO_QUORUM);
+        }
+        changeSecret("new");
+        rounds(12);
+        assertThat(agents.get(FIRST).rotation.progress().orElseThrow()).endsWith("waiting for b");
+
+        rounds(80);
+
+        assertThat(agents.get(FIRST).rotation.progress().orElseThrow()).contains("waiting for b", "remove the node");
     }
 
     @Test
