@@ -103,7 +103,13 @@ record RotationRules(NodeSpec spec, NodeReports.Snapshot reports, List<Peer> los
         if (node.role() == NodeRole.CONTROL_PLANE && spec.isLeaving(node)) {
             return "waiting for " + node.name() + " to leave the cluster";
         }
-        return "waiting for " + node.name() + (overdue ? ", which is overdue. Repair it, or remove the node" : "");
+        if (!overdue) {
+            return "waiting for " + node.name();
+        }
+        boolean removable = spec.controlPlane().stream() // a removal needs etcd's quorum
+                .anyMatch(other -> !other.equals(node) && reports.of(other).servesApi());
+        return "waiting for " + node.name() + ", which is overdue. Repair it"
+                + (removable ? ", or remove the node" : "");
     }
 
     /** Returns whether a node has removed the keys before this ring's from the Kubernetes objects. */

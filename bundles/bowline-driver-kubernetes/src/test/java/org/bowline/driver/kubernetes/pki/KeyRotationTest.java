@@ -264,10 +264,11 @@ class KeyRotationTest {
     }
 
     @Test
-    void itSuggestsRemovingABrokenNodeThatEtcdNeedsOnlyOnceThatIsOverdue() throws IOException {
+    void itSuggestsRemovingABrokenNodeOnlyIfThatIsOverdueAndEtcdHasAQuorum() throws IOException {
+        cluster.report(FIRST, EtcdState.FOLLOWER);
         for (Peer node : List.of(SECOND, THIRD)) {
             agents.get(node).broken = true;
-            cluster.report(node, EtcdState.NO_QUORUM);
+            cluster.report(node, EtcdState.FOLLOWER, "kube-apiserver");
         }
         changeSecret("new");
         rounds(12);
@@ -276,6 +277,11 @@ class KeyRotationTest {
         rounds(80);
 
         assertThat(agents.get(FIRST).rotation.progress().orElseThrow()).contains("waiting for b", "remove the node");
+
+        cluster.report(FIRST, EtcdState.NO_QUORUM);
+        rounds(1);
+
+        assertThat(agents.get(FIRST).rotation.progress().orElseThrow()).endsWith("Repair it");
     }
 
     @Test
