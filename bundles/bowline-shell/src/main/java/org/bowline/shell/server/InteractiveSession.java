@@ -11,6 +11,7 @@ import org.apache.karaf.shell.api.console.SessionFactory;
 import org.bowline.api.identity.HostFacts;
 import org.bowline.base.shell.ShellFrame;
 import org.bowline.base.thread.NamedThreads;
+import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +85,7 @@ final class InteractiveSession implements ClientSession {
             terminal.writer().println(banner);
             terminal.flush();
             session.run();
-        } catch (ClientGoneException e) {
+        } catch (ClientGoneException | EndOfFileException e) {
             LOG.debug("A shell client disconnected: {}", e.toString());
         } catch (Exception e) {
             throw new IllegalStateException("the shell session failed", e);

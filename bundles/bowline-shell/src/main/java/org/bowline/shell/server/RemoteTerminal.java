@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import org.apache.karaf.shell.api.console.SignalListener;
 import org.apache.karaf.shell.api.console.Terminal;
 import org.apache.karaf.shell.support.terminal.SignalSupport;
+import org.jline.reader.EndOfFileException;
 import org.jline.terminal.Attributes.ControlChar;
 import org.jline.terminal.Attributes.LocalFlag;
 import org.jline.terminal.Size;
@@ -39,6 +40,17 @@ final class RemoteTerminal extends LineDisciplineTerminal implements Terminal {
         do {
             dropped = slaveInput.read(1L); // milliseconds
         } while (dropped >= 0);
+    }
+
+    /**
+     * Reports a closed terminal as the end of the input. Karaf forgets that a session was closed just before it
+     * started, and would log JLine's own exception in an endless loop.
+     */
+    @Override
+    protected void checkClosed() {
+        if (closed) {
+            throw new EndOfFileException("the terminal has been closed");
+        }
     }
 
     /** Sets the size and notifies the signal listeners. */

@@ -1,0 +1,36 @@
+package org.bowline.shell.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.apache.karaf.shell.api.console.Session;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RemoteTerminalTest {
+    private static final class DisconnectedClient extends OutputStream {
+        @Override
+        public void write(int value) {
+            throw new ClientGoneException();
+        }
+    }
+
+    @Test
+    void aSessionEndsIfItWasClosedJustBeforeItStarted(@TempDir Path base) throws Exception {
+        try (TestShell shell = new TestShell(base)) {
+            RemoteTerminal terminal = new RemoteTerminal("xterm", new DisconnectedClient(), 80, 24);
+            PrintStream out = new PrintStream(terminal.output(), true, StandardCharsets.UTF_8);
+            Session session = shell.factory.create(terminal.input(), out, out, terminal, "UTF-8", () -> {});
+            session.put(Session.IS_LOCAL, true);
+            session.close();
+
+            Thread running = Thread.ofPlatform().daemon().start(session);
+
+            assertThat(running.join(Duration.ofSeconds(60))).isTrue();
+        }
+    }
+}
