@@ -108,7 +108,11 @@ final class InteractiveSession implements ClientSession {
 
     @Override
     public void window(int columns, int rows) {
-        terminal.resize(columns, rows);
+        try {
+            terminal.resize(columns, rows);
+        } catch (EndOfFileException e) { // the session's last output may still have to be sent
+            LOG.debug("A shell client resized its terminal after the session had ended: {}", e.toString());
+        }
     }
 
     @Override
