@@ -83,7 +83,7 @@ final class ClientConnection implements Closeable {
                     next = ShellFrame.read(socket);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException | ClientGoneException e) {
             LOG.debug("A shell client disconnected: {}", e.toString());
         } finally {
             close();

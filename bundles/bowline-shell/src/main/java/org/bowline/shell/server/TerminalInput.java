@@ -2,6 +2,7 @@ package org.bowline.shell.server;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import org.jline.reader.EndOfFileException;
 import org.jline.terminal.Terminal.Signal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,10 +57,12 @@ final class TerminalInput implements Runnable {
                 feed(next);
                 finishFeeding();
             }
-        } catch (IOException e) {
+        } catch (IOException | ClientGoneException | EndOfFileException e) {
             LOG.debug("The terminal no longer accepts input: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            close(); // otherwise Ctrl-C would wait forever for this thread to finish feeding
         }
     }
 

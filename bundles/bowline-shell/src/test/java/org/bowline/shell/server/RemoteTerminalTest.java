@@ -7,16 +7,38 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import org.apache.karaf.shell.api.console.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RemoteTerminalTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final byte CTRL_C = 3;
+
     private static final class DisconnectedClient extends OutputStream {
         @Override
         public void write(int value) {
             throw new ClientGoneException();
         }
+    }
+
+    @Test
+    void ctrlCDoesNotWaitForInputThatCouldNotBeEchoed() throws Exception {
+        RemoteTerminal terminal = new RemoteTerminal("xterm", new DisconnectedClient(), 80, 24);
+        TerminalInput keyboard = new TerminalInput(terminal);
+        keyboard.type(new byte[] {'x'});
+        Thread feeding = Thread.ofPlatform().daemon().start(keyboard);
+        assertThat(feeding.join(TIMEOUT)).isTrue();
+        // The task may fail, because the echo of Ctrl-C cannot be sent either, but it must end.
+        FutureTask<?> ctrlC = new FutureTask<>(() -> {
+            keyboard.type(new byte[] {CTRL_C});
+            return "";
+        });
+
+        Thread reading = Thread.ofPlatform().daemon().start(ctrlC);
+
+        assertThat(reading.join(TIMEOUT)).isTrue();
     }
 
     @Test
@@ -30,7 +52,7 @@ class RemoteTerminalTest {
 
             Thread running = Thread.ofPlatform().daemon().start(session);
 
-            assertThat(running.join(Duration.ofSeconds(60))).isTrue();
+            assertThat(running.join(TIMEOUT)).isTrue();
         }
     }
 }
