@@ -13,7 +13,7 @@ import org.bowline.itests.scale.ProcessUsage;
 /** Measures concurrent pulls of a single-layer image, from a follower's registry and from nginx. */
 final class Pulls {
     private static final int CONCURRENCY = 20;
-    private static final Pattern HEAP_SIZE = Pattern.compile("generation +total (\\d+)K");
+    private static final Pattern HEAP_SIZE = Pattern.compile("(?:DefNew|Tenured) +total (\\d+)K");
 
     private final MeasuredGroup group;
     private final Node node;

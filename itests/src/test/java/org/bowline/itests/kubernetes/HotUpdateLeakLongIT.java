@@ -118,7 +118,8 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
                 .lines()
                 .filter(line -> line.contains("BundleClassLoader"))
                 .count();
-        String metaspace = ProcessUsage.jcmd(pid, "GC.heap_info").replaceFirst("(?s).*Metaspace +used (\\d+K).*", "$1");
+        String metaspace =
+                ProcessUsage.jcmd(pid, "VM.metaspace").replaceFirst("(?s).*?Metaspace +used (\\d+K).*", "$1");
         System.out.printf(
                 "After %d updates: %d class loaders, %s of Metaspace, %d threads%n",
                 number - 1, loaders, metaspace, process.threadCount());
