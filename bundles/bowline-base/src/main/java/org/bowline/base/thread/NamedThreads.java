@@ -1,7 +1,10 @@
 package org.bowline.base.thread;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates daemon threads with a fixed name.
@@ -39,9 +42,15 @@ public record NamedThreads(String name, long stack) implements ThreadFactory {
         }
     }
 
+    /**
+     * Creates a thread that forgets its task once it has finished. The JDK keeps the task, and Felix's class loaders
+     * can keep a finished thread. Together, they would keep the state of a module that has been replaced.
+     */
     @Override
     public Thread newThread(Runnable task) {
-        Thread thread = new Thread(null, task, name, stack);
+        AtomicReference<@Nullable Runnable> pending = new AtomicReference<>(task);
+        Runnable once = () -> Objects.requireNonNull(pending.getAndSet(null)).run();
+        Thread thread = new Thread(null, once, name, stack);
         thread.setDaemon(true);
         return thread;
     }

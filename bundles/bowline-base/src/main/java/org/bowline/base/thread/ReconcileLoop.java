@@ -33,8 +33,7 @@ public final class ReconcileLoop implements Closeable {
      */
     public ReconcileLoop(String threadName, Supplier<Duration> round) {
         this.round = round;
-        this.thread = new Thread(this::run, threadName);
-        thread.setDaemon(true);
+        this.thread = new NamedThreads(threadName, 0).newThread(this::run);
     }
 
     /** Returns the shorter of two delays. */
