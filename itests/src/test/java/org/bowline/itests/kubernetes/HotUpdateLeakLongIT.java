@@ -32,8 +32,8 @@ class HotUpdateLeakLongIT extends ApplicationScenario {
     private static final int SAMPLE_INTERVAL = 5; // updates between two lines of output
     private static final int UPDATES = Integer.getInteger("updates", 30);
 
-    /** A pooled thread can keep the version that started it. A leak keeps at least one loader for each update. */
-    private static final int LOADER_TOLERANCE = 6;
+    /** A pooled thread can keep the version that started it. A leak may affect only one update in six. */
+    private static final int LOADER_TOLERANCE = 2;
 
     private static final int THREAD_TOLERANCE = 4;
 

@@ -37,13 +37,13 @@ class NamedThreadsTest {
         awaitCollection(runLoop());
     }
 
-    private WeakReference<ReconcileLoop> runLoop() {
+    private WeakReference<ReconcileLoop> runLoop() throws Exception {
         try (ReconcileLoop loop = new ReconcileLoop("bowline-test", () -> {
             running.complete(Thread.currentThread());
             return ReconcileLoop.IDLE;
         })) {
             loop.start();
-            running.join();
+            running.get(1, TimeUnit.MINUTES);
             return new WeakReference<>(loop);
         }
     }
