@@ -62,10 +62,11 @@ record ClusterViews(
     private Details running(Cluster cluster) {
         List<ClusterView.Node> nodes =
                 cluster.nodes().stream().map(node -> node(cluster, node)).toList();
+        ClusterView.State state = state(cluster, nodes);
         return new Details(
                 ClusterIds.original(cluster.id()),
                 cluster.name(),
-                state(cluster, nodes),
+                state,
                 cluster.provider().title(),
                 cluster.provider().driver(),
                 Optional.ofNullable(cluster.provider().content()),
@@ -80,11 +81,11 @@ record ClusterViews(
                         .filter(RoleDriver::hasCredentials)
                         .isPresent(),
                 hosts.health(cluster),
-                pending(cluster),
+                pending(cluster, state),
                 KeyPlans.manualSteps(cluster, snapshot.stolenFromCluster()));
     }
 
-    private List<String> pending(Cluster cluster) {
+    private List<String> pending(Cluster cluster, ClusterView.State state) {
         List<String> pending = new ArrayList<>();
         for (Handover handover : cluster.handovers()) {
             if (!handover.copies().isEmpty()) {
@@ -94,6 +95,8 @@ record ClusterViews(
         }
         if (cluster.rotation().requested()) {
             pending.add("The key rotation has not started yet, so the old keys are still valid");
+        } else if (cluster.rotation().running() && state != ClusterView.State.ROTATING) {
+            pending.add("The key rotation has not finished, so the old keys may still be valid");
         }
         return cluster.phase() == Phase.DELETING ? List.of() : pending;
     }

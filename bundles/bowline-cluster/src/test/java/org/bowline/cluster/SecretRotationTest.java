@@ -51,6 +51,10 @@ class SecretRotationTest extends RotationScenario {
         soon(() -> assertThat(operation(a).steps())
                 .extracting(Operation.Step::message)
                 .anySatisfy(message -> assertThat(message).contains("cannot expel c", "Waiting for the keys")));
+        assertThat(a.view().cluster().orElseThrow().pending())
+                .singleElement()
+                .asString()
+                .contains("old keys");
     }
 
     @Test
