@@ -279,7 +279,9 @@ final class ClusterProgress {
                 .map(host -> Objects.requireNonNull(steps.get(host)).title())
                 .sorted()
                 .collect(Collectors.joining(", "));
-        String theft = stolenInThisChange.isEmpty() ? "" : ". The removal of the stolen host has completed";
+        String theft = stolenInThisChange.isEmpty()
+                ? ""
+                : ". The stolen host has been removed, and any key rotation has finished";
         return new Reason("Still in the cluster: " + kept + ". The removal was cancelled or reversed" + theft, "");
     }
 }
