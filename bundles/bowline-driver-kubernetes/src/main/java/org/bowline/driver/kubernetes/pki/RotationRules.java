@@ -97,19 +97,16 @@ record RotationRules(NodeSpec spec, NodeReports.Snapshot reports, List<Peer> los
      * @param overdue whether the node has used up its time
      */
     String describeWait(Peer node, boolean overdue) {
+        boolean removable = spec.controlPlane().stream() // a removal needs etcd's quorum
+                .anyMatch(other -> !other.equals(node) && reports.of(other).servesApi());
+        String orRemove = removable ? ", or remove the node" : "";
         if (!reports.isReachable(node)) {
-            return "waiting for " + node.name() + ", which is unreachable. Bring it back, or remove the node";
+            return "waiting for " + node.name() + ", which is unreachable. Bring it back" + orRemove;
         }
         if (node.role() == NodeRole.CONTROL_PLANE && spec.isLeaving(node)) {
             return "waiting for " + node.name() + " to leave the cluster";
         }
-        if (!overdue) {
-            return "waiting for " + node.name();
-        }
-        boolean removable = spec.controlPlane().stream() // a removal needs etcd's quorum
-                .anyMatch(other -> !other.equals(node) && reports.of(other).servesApi());
-        return "waiting for " + node.name() + ", which is overdue. Repair it"
-                + (removable ? ", or remove the node" : "");
+        return "waiting for " + node.name() + (overdue ? ", which is overdue. Repair it" + orRemove : "");
     }
 
     /** Returns whether a node has removed the keys before this ring's from the Kubernetes objects. */

@@ -260,7 +260,9 @@ class KeyRotationTest {
         rounds(50);
 
         assertThat(agents.get(FIRST).file.require().version()).isZero();
-        assertThat(agents.get(WORKER).rotation.progress().orElseThrow()).contains("b, which is unreachable");
+        assertThat(agents.get(WORKER).rotation.progress().orElseThrow())
+                .contains("b, which is unreachable")
+                .doesNotContain("remove");
     }
 
     @Test
