@@ -55,6 +55,8 @@ public final class NodeHttpClient implements Closeable {
     private record Failure(@Nullable String message) {}
 
     private final URI base;
+
+    // The JDK keeps this module's class loader while the client is reachable, so no static field may lead to it.
     private final HttpClient http;
 
     /**

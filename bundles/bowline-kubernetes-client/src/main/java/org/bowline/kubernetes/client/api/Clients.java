@@ -178,7 +178,8 @@ public final class Clients {
 
         /**
          * The pool is never shut down; its threads exit when they are idle. An HTTP client's selector thread exits only
-         * after all its WebSockets have finished closing, which needs the pool.
+         * after all its WebSockets have finished closing, which needs the pool. The JDK keeps the pool, and so this
+         * module's class loader, while the client is reachable. No static field may therefore lead to a client.
          */
         @Override
         protected java.net.http.HttpClient.Builder createNewHttpClientBuilder() {
