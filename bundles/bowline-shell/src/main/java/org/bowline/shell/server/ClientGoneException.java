@@ -11,6 +11,13 @@ final class ClientGoneException extends UncheckedIOException {
     private static final long serialVersionUID = 1;
 
     ClientGoneException() {
-        super(new IOException("the client has disconnected"));
+        this(new IOException("the client has disconnected"));
+    }
+
+    private ClientGoneException(IOException cause) {
+        super(cause);
+        // Some of Karaf's commands collect one for each item that they print, and then log them all.
+        setStackTrace(new StackTraceElement[0]);
+        cause.setStackTrace(new StackTraceElement[0]);
     }
 }
