@@ -122,7 +122,7 @@ public final class ShellServer implements RemoteShell {
     private void accept(ServerSocketChannel from) {
         while (from.isOpen()) {
             try {
-                connect(from.accept());
+                connect(from.accept(), from);
             } catch (ClosedChannelException e) {
                 LOG.debug("The shell socket was closed, or a client disconnected immediately", e);
             } catch (IOException | OutOfMemoryError e) { // OutOfMemoryError means that no thread could be created
@@ -141,13 +141,18 @@ public final class ShellServer implements RemoteShell {
         }
     }
 
-    private void connect(SocketChannel client) throws IOException {
+    private void connect(SocketChannel client, ServerSocketChannel listener) throws IOException {
         if (connections.size() - remote.get() >= MAX_CLIENTS) {
             refuse(client, MAX_CLIENTS);
             return;
         }
         ClientConnection connection = new ClientConnection(client, (hello, writer) -> session(hello, client, writer));
         connections.add(connection);
+        if (!listener.isOpen()) { // stop() may already have closed the other connections
+            connections.remove(connection);
+            client.close();
+            return;
+        }
         try {
             connection.start(() -> connections.remove(connection));
         } catch (OutOfMemoryError e) { // no thread could be created
