@@ -1,6 +1,5 @@
 package org.bowline.shell.server;
 
-import java.io.IOException;
 import org.apache.karaf.shell.api.console.Session;
 import org.bowline.spi.shell.ShellClient;
 
@@ -19,7 +18,7 @@ interface ClientSession extends ShellClient {
     int run();
 
     /** Receives typed or piped input. An empty array marks the end of input. Never waits for a command. */
-    void data(byte[] bytes) throws IOException;
+    void data(byte[] bytes);
 
     /** Called when the terminal is resized. Only interactive sessions need this. */
     default void window(int columns, int rows) {}

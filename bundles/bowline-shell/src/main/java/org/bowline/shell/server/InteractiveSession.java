@@ -56,6 +56,7 @@ final class InteractiveSession implements ClientSession {
     private void prepare(String host) {
         session.put("exit", (Function) this::exit);
         session.put(Session.IS_LOCAL, true); // together with karaf.shell.suppress.welcome, this hides Karaf's banner
+        session.put(Session.DISABLE_EOF_EXIT, false); // otherwise Karaf would keep reading from a closed terminal
         session.put("PROMPT", "\u001B[1mbowline\u001B[0m@" + host + "(${SUBSHELL})> ");
         if (session.get(".jline.reader") instanceof LineReader reader) {
             // Keep tokens and settings out of the history, because they may contain secrets.
@@ -98,7 +99,7 @@ final class InteractiveSession implements ClientSession {
     }
 
     @Override
-    public void data(byte[] bytes) throws IOException {
+    public void data(byte[] bytes) {
         if (bytes.length == 0) {
             hangUp();
         } else {

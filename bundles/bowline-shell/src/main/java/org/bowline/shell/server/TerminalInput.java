@@ -32,16 +32,24 @@ final class TerminalInput implements Runnable {
     }
 
     /** Queues typed input. Never waits for the reader. */
-    void type(byte[] bytes) throws IOException {
+    void type(byte[] bytes) {
         int from = 0;
         for (int at = 0; at < bytes.length; at++) {
             if (terminal.interrupts(bytes[at])) {
-                dropAhead();
-                terminal.raise(Signal.INT);
+                interrupt();
                 from = at + 1;
             }
         }
         queue(bytes, from);
+    }
+
+    private void interrupt() {
+        try {
+            dropAhead();
+            terminal.raise(Signal.INT);
+        } catch (IOException | EndOfFileException e) { // the session's exit code may still have to be sent
+            LOG.debug("Ignoring Ctrl-C, because the terminal is closed: {}", e.toString());
+        }
     }
 
     /** Stops the thread and discards unread input. */

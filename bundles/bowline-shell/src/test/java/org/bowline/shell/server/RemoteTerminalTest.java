@@ -1,6 +1,7 @@
 package org.bowline.shell.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -39,6 +40,15 @@ class RemoteTerminalTest {
         Thread reading = Thread.ofPlatform().daemon().start(ctrlC);
 
         assertThat(reading.join(TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void ctrlCIsIgnoredOnceTheSessionHasEnded() throws Exception {
+        RemoteTerminal terminal = new RemoteTerminal("xterm", OutputStream.nullOutputStream(), 80, 24);
+        TerminalInput keyboard = new TerminalInput(terminal);
+        terminal.close();
+
+        assertThatNoException().isThrownBy(() -> keyboard.type(new byte[] {CTRL_C}));
     }
 
     @Test
