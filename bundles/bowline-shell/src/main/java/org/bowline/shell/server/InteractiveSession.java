@@ -45,6 +45,7 @@ final class InteractiveSession implements ClientSession {
         PrintStream out = new PrintStream(terminal.output(), true, StandardCharsets.UTF_8);
         session = factory.create(terminal.input(), out, out, terminal, "UTF-8", () -> writer.end("", 0));
         SessionStreams.install(session, terminal.input(), terminal.output());
+        JobExecutor.install(session);
         configure(session, commands);
         prepare(host.name().replaceAll("[^A-Za-z0-9._-]", "_"));
         banner = (notice.isEmpty() ? "" : notice + "\n")
