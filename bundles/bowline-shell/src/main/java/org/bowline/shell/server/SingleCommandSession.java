@@ -53,6 +53,7 @@ final class SingleCommandSession implements ClientSession {
     private volatile List<String> onlyCommand = List.of(); // empty for a script, a pipe or one of Karaf's commands
     private volatile boolean resumable;
     private volatile boolean sendsFile;
+    private volatile boolean hungUp;
     private volatile int code; // the exit code of the most recently finished job in the command line
 
     SingleCommandSession(
@@ -213,7 +214,7 @@ final class SingleCommandSession implements ClientSession {
             return CommandOutcome.of(result == null ? code : result);
         } catch (Exception e) { // commands may throw anything
             CommandOutcome outcome = CommandOutcome.of(e);
-            if (outcome.code() == 1) {
+            if (outcome.code() == 1 && !hungUp) { // a disconnect closes the session, which fails any command
                 LOG.error("The command {} failed", hello.command().get(0), e);
             }
             return outcome;
@@ -297,6 +298,7 @@ final class SingleCommandSession implements ClientSession {
 
     @Override
     public void hangUp() {
+        hungUp = true;
         in.abort();
         session.close();
     }
