@@ -63,7 +63,8 @@ public record ServiceLookup(BundleContext bundles) {
         // A disconnecting client interrupts this thread, and a pending interrupt would close the audit file.
         boolean interrupted = Thread.interrupted();
         try {
-            find(Audit.class)
+            independentOfCaller() // a session can end after its module has stopped
+                    .find(Audit.class)
                     .ifPresentOrElse(
                             audit -> audit.record(event),
                             () -> LOG.warn(
