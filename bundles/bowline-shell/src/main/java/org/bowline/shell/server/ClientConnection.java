@@ -88,6 +88,19 @@ final class ClientConnection implements Closeable {
         } finally {
             close();
         }
+        awaitStart();
+    }
+
+    /** Keeps the client's slot. Otherwise, clients that disconnect at once could pile up sessions that are starting. */
+    private void awaitStart() {
+        ClientSession starting = session;
+        try {
+            if (starting != null) {
+                starting.awaitStart();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private ClientSession begin(ClientHello hello) throws IOException {

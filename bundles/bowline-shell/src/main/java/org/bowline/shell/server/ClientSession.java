@@ -20,6 +20,9 @@ interface ClientSession extends ShellClient {
     /** Receives typed or piped input. An empty array marks the end of input. Never waits for a command. */
     void data(byte[] bytes);
 
+    /** Waits until {@link #run} has prepared the session, or has ended. Never waits for a command to finish. */
+    default void awaitStart() throws InterruptedException {}
+
     /** Called when the terminal is resized. Only interactive sessions need this. */
     default void window(int columns, int rows) {}
 

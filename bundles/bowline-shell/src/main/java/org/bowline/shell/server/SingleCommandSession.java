@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import org.apache.felix.service.command.CommandSession;
@@ -52,6 +53,7 @@ final class SingleCommandSession implements ClientSession {
     private volatile List<String> unaudited = List.of(); // a read-only command that has not been audited yet
     private volatile List<String> onlyCommand = List.of(); // empty for a script, a pipe or one of Karaf's commands
     private volatile boolean resumable;
+    private final CountDownLatch started = new CountDownLatch(1);
     private volatile boolean sendsFile;
     private volatile boolean hungUp;
     private volatile int code; // the exit code of the most recently finished job in the command line
@@ -92,8 +94,14 @@ final class SingleCommandSession implements ClientSession {
             Thread.currentThread().interrupt();
             return CommandOutcome.INTERRUPTED;
         } finally {
+            started.countDown();
             hangUp();
         }
+    }
+
+    @Override
+    public void awaitStart() throws InterruptedException {
+        started.await();
     }
 
     private CommandOutcome checkAndExecute() throws InterruptedException {
@@ -206,6 +214,7 @@ final class SingleCommandSession implements ClientSession {
     }
 
     private CommandOutcome execute(String line) {
+        started.countDown();
         try {
             Object result = shell.execute(line);
             if (result != null && !(result instanceof Integer)) {
