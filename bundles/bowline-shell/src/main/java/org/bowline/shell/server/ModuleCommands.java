@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,10 +81,16 @@ record ModuleCommands(Registry registry, ServiceLookup services, long startupDea
                         .noneMatch(command -> command.getName().equals(word));
     }
 
-    /** Waits for a missing command during startup, because Karaf registers some commands after the socket opens. */
-    void await(String word) throws InterruptedException {
+    /**
+     * Waits for a missing command during startup, because Karaf registers some commands after the socket opens.
+     *
+     * @param abandoned ends the wait early; it is polled
+     */
+    void await(String word, BooleanSupplier abandoned) throws InterruptedException {
         ConditionWait.until(
-                changed -> () -> {}, () -> !isMissing(word), Duration.ofNanos(startupDeadline - System.nanoTime()));
+                changed -> () -> {},
+                () -> abandoned.getAsBoolean() || !isMissing(word),
+                Duration.ofNanos(startupDeadline - System.nanoTime()));
     }
 
     /**

@@ -106,7 +106,7 @@ final class SingleCommandSession implements ClientSession {
 
     private CommandOutcome checkAndExecute() throws InterruptedException {
         List<String> words = hello.interactive() ? List.of("") : commands.join(hello.command());
-        commands.await(words.get(0));
+        commands.await(words.get(0), () -> hungUp);
         configure(session, commands);
         if (commands.find(words.get(0)).isPresent()) {
             onlyCommand = words;
