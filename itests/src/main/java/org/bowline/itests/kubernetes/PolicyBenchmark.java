@@ -220,15 +220,18 @@ public final class PolicyBenchmark {
 
     /**
      * Opens a port, which needs the rules of both nodes. The times include kubectl's start, so they are upper bounds.
+     * kubectl's own time is the peer, which shows how fast the machine is.
      */
     private void measureChanges() throws IOException {
         List<Long> millis = new ArrayList<>();
+        List<Long> kubectlMillis = new ArrayList<>();
         for (int i = 0; i < CHANGES; i++) {
             run("replace", POLICIES.formatted(0, "none"));
             Site.await("the port is closed", Site.TIMEOUT, () -> !isOpen(PORT));
             LockSupport.parkNanos(SAMPLE.toNanos()); // for the other node
             long start = System.nanoTime();
             run("replace", POLICIES.formatted(0, "front"));
+            kubectlMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
             while (!isOpen(PORT)) {
                 if (System.nanoTime() - start > Site.TIMEOUT.toNanos()) {
                     throw new IOException("the change was not applied");
@@ -237,6 +240,12 @@ public final class PolicyBenchmark {
             millis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         }
         millis.sort(null);
+        kubectlMillis.sort(null);
         System.out.println("A change is in force on both nodes after (ms): " + millis);
+        System.out.println("kubectl replace returns after (ms): " + kubectlMillis);
+        System.out.printf(
+                Locale.ROOT,
+                "Ratio of the medians: %.1f%n",
+                (double) millis.get(CHANGES / 2) / kubectlMillis.get(CHANGES / 2));
     }
 }
