@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
@@ -30,12 +31,14 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 
 /** A site file on the local disk, which can report a problem with its line. Not thread-safe. */
 final class SiteDocument {
     private static final int MAX_SIZE = 512 << 10; // bytes; the site reads the envelope into memory
     private static final String BARE_KEY = "a key has no value; if a value contains a comma, put it in quotes";
+    private static final Pattern CHART_VALUE = Pattern.compile("/applications/\\d+/values/");
 
     private final Path path;
     private final Places places;
@@ -46,6 +49,7 @@ final class SiteDocument {
     private static final class Places {
         final Map<String, Integer> lines = new HashMap<>();
         final Set<String> bareKeys = new HashSet<>(); // such as c in {a: b,c}, which may be part of a password
+        final Map<String, String> scalars = new HashMap<>(); // as they are written
         private final int[] text; // code points, which the parser's positions count
 
         Places(String text) {
@@ -67,6 +71,26 @@ final class SiteDocument {
         String text = readText(path);
         places = new Places(text);
         json = parse(path, text, places);
+        places.scalars.forEach(this::keepSpelling);
+    }
+
+    /**
+     * YAML reads 0640 as 416, 1.10 as 1.1 and no as false, but settings and variables are texts. An application's
+     * values are read as Helm would read them.
+     */
+    private void keepSpelling(String pointer, String written) {
+        JsonNode value = json.at(pointer);
+        boolean converted =
+                (value.isNumber() || value.isBoolean()) && !value.asString("").equals(written);
+        if (converted && !CHART_VALUE.matcher(pointer).lookingAt()) {
+            JsonPointer last = JsonPointer.compile(pointer).last();
+            JsonNode parent = json.at(parent(pointer));
+            if (parent.isArray()) {
+                parent.asArray().set(last.getMatchingIndex(), written);
+            } else {
+                parent.asObject().put(last.getMatchingProperty(), written);
+            }
+        }
     }
 
     /** Returns the document, which the caller may change. */
@@ -132,6 +156,8 @@ final class SiteDocument {
                         pointer + "/" + i, list.getValue().get(i).getStartMark().getLine() + 1);
                 index(pointer + "/" + i, list.getValue().get(i), places);
             }
+        } else if (node instanceof ScalarNode scalar) {
+            places.scalars.put(pointer, scalar.getValue());
         }
     }
 
