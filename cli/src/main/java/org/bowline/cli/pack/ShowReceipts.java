@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -49,32 +52,42 @@ public final class ShowReceipts {
             details(read(files.get(0)), out);
             return;
         }
-        List<Receipt> receipts = new ArrayList<>();
+        Map<Path, Receipt> receipts = new LinkedHashMap<>();
         List<String> problems = new ArrayList<>();
         for (Path file : files) {
             try {
-                receipts.add(read(file).receipt());
+                receipts.put(file, read(file).receipt());
             } catch (CliException e) {
                 problems.add(e.getMessage());
             }
         }
-        receipts.sort(Comparator.comparing(Receipt::site).thenComparing(Receipt::time));
-        table(
-                Stream.concat(Stream.of(COLUMNS), receipts.stream().map(ShowReceipts::row))
-                        .toList(),
-                out);
+        table(rows(receipts), out);
         if (!problems.isEmpty()) {
             throw CliException.preconditionFailed(String.join("\n", problems), "The table lacks these files");
         }
     }
 
-    private static List<String> row(Receipt receipt) {
+    /** The sites of a fleet have the same name unless their site file makes it a variable. */
+    private static List<List<String>> rows(Map<Path, Receipt> receipts) {
+        List<String> names = receipts.values().stream().map(Receipt::site).toList();
+        Stream<List<String>> rows = receipts.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(Receipt::site).thenComparing(Receipt::time)))
+                .map(entry -> {
+                    String site = entry.getValue().site();
+                    boolean ambiguous = Collections.frequency(names, site) > 1;
+                    return row(ambiguous ? site + " (" + entry.getKey() + ")" : site, entry.getValue());
+                });
+        return Stream.concat(Stream.of(COLUMNS), rows).toList();
+    }
+
+    private static List<String> row(String site, Receipt receipt) {
         Optional<ApplyAttempt> last = Optional.ofNullable(receipt.last());
         long healthy = receipt.hosts().stream()
                 .filter(host -> "healthy".equals(host.health()))
                 .count();
         Stream<String> cells = Stream.of(
-                receipt.site(),
+                site,
                 LocalDate.ofInstant(receipt.time(), ZoneOffset.UTC).toString(),
                 last.map(ApplyAttempt::title).orElse(""),
                 last.map(attempt -> label(attempt.result())).orElse(""),
