@@ -139,6 +139,7 @@ final class PackSite {
             template.variables().forEach(this::checkDefault);
             resolved.add(template.resolve(
                     template.variables().stream().collect(Collectors.toMap(Variable::name, Variable::sample))));
+            SiteValues.problems(template, schema).forEach(file::report);
         });
         file.requireNoProblems();
         resolved.get(0).settings().forEach(this::checkSecrets);

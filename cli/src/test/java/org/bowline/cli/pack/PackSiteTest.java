@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.bowline.base.application.SiteManifest;
 import org.bowline.cli.ExitCode;
 import org.bowline.cli.release.Offline;
 import org.junit.jupiter.api.Test;
@@ -55,12 +56,47 @@ class PackSiteTest {
             line 3: backup.hots: unknown key               | backup: {directory: "/😀", hots: }
             line 3: backup.host: the variable              | backup: {host: '${typo}'}
             line 3                                         | version: 3
+            line 3: settings.bowline.files.folder          | settings: {bowline.files: {folder: relative}}
+            line 3: settings.bowline.dns.servers           | settings: {bowline.dns: {servers: [192.0.2.1, dns]}}
+            line 3: settings.bowline.ingress.domain        | settings: {bowline.ingress: {domain: '${d}'}}\\nvariables: {d: {default: Ship}}
+            line 3: settings.bowline.alerts.command        | settings: {bowline.alerts: {command: mail}}
+            line 3: settings.bowline.snapshots.excluded    | settings: {bowline.snapshots: {excluded: a/b}}
+            line 3: backup.keep                            | backup: {keep: '${n}'}\\nvariables: {n: {type: number, default: 0}}
+            line 3: backup.publicKeys                      | backup: {publicKeys: '${k}'}\\nvariables: {k: {default: nonsense}}
+            line 3: kubernetes.parameters: The virtual IP  | kubernetes: {bundle: b, controlPlane: 1, parameters: {virtual-ip: banana}}
+            line 3: kubernetes.parameters: pod-range       | kubernetes: {bundle: b, controlPlane: 1, parameters: {pod-range: x}}
             """)
     void anErrorNamesItsLineAndNothingIsWritten(String expected, String body) throws IOException {
         assertThat(pack(body.replace("\\n", "\n"), "")).isEqualTo(ExitCode.PRECONDITION);
 
         assertThat(log.toString(UTF_8)).contains(expected).doesNotContain("hunter2");
         assertThat(directory.toFile().list()).containsExactly("site.yaml");
+    }
+
+    @Test
+    void aValueIsNotCheckedIfOnlyTheSiteKnowsItsVariable() throws IOException {
+        assertThat(pack("""
+                        variables: {domain: {}, key: {}, disk: {default: ''}, keep: {default: '3'}}
+                        settings: {bowline.ingress: {domain: '${domain}'}, bowline.proxy: {user: kim}}
+                        backup: {host: edge-1, directory: '${disk}', publicKeys: '${key}', keep: '${keep}'}
+                        """, "")).as("%s", log).isZero();
+    }
+
+    @Test
+    void aTextThatLooksLikeANumberOrABooleanKeepsItsSpelling() throws IOException {
+        assertThat(pack("""
+                        variables: {release: {default: 1.10}}
+                        settings:
+                          bowline.files: {mode: 0640}
+                          bowline.tags: {tags: [no, 007, 7, '${release}']}
+                        """, "")).as("%s", log).isZero();
+
+        assertThat(packedDefinition()).contains("\"1.10\"", "\"0640\"", "[\"no\",\"007\",7,");
+    }
+
+    private String packedDefinition() throws IOException {
+        return SiteManifest.of(new PackageFile(directory.resolve("site.tar")).describe(new PrintStream(log)))
+                .definition();
     }
 
     @ParameterizedTest
@@ -91,6 +127,16 @@ class PackSiteTest {
         assertThat(pack(SETTINGS, " --have " + behind)).as("%s", log).isZero();
         assertThat(offline("show " + directory.resolve("site.tar"))).isZero();
         assertThat(log.toString(UTF_8)).contains("ferry", "boreas");
+    }
+
+    @Test
+    void theFleetTableNamesTheFilesOfSitesWithTheSameName() throws IOException {
+        Path first = new TestReceipt("ferry").write(directory.resolve("aurora.receipt"));
+        Path second = new TestReceipt("ferry").write(directory.resolve("boreas.receipt"));
+
+        assertThat(offline("show " + first + " " + second)).isZero();
+
+        assertThat(log.toString(UTF_8)).contains("ferry (" + first + ")", "ferry (" + second + ")");
     }
 
     @Test

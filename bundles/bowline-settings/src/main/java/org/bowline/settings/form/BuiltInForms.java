@@ -26,7 +26,7 @@ public final class BuiltInForms {
             "identity", "The identity is permanent and is stored in the data directory.");
 
     /** The built-in forms, in display order. */
-    static final List<SettingsForm> ALL = List.of(
+    public static final List<SettingsForm> ALL = List.of(
             shared(Ntp.PID, Check.each("servers", FieldValidators::isHost, "an IP address or a host name")),
             shared(Dns.PID, dns()),
             shared(Proxy.PID, proxy()),

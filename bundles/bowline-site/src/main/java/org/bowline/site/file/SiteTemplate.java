@@ -53,12 +53,7 @@ public final class SiteTemplate {
 
     /** Returns the names of the variables that a string refers to. */
     private List<String> checkReferences(String pointer, String text) {
-        List<String> names = REFERENCE
-                .matcher(text)
-                .results()
-                .map(match -> match.group(1))
-                .filter(Objects::nonNull)
-                .toList();
+        List<String> names = references(text);
         for (String name : names) {
             Variable variable = variables.get(name);
             if (variable == null) {
@@ -105,6 +100,35 @@ public final class SiteTemplate {
     public SiteDefinition resolve(Map<String, String> values) {
         return new DefinitionReader(secretsByPointer)
                 .read(Pointers.mapTexts(body, (pointer, text) -> substitute(text, values)));
+    }
+
+    /**
+     * Returns the file as far as it is known before a site has given any value. A variable is replaced with its
+     * default, or else with its example. A text that needs any other variable, or an empty one, is left as it is.
+     */
+    public JsonNode preview() {
+        Map<String, String> known = new TreeMap<>();
+        for (Variable variable : variables.values()) {
+            variable.defaultValue()
+                    .filter(value -> !value.isEmpty())
+                    .or(variable::example)
+                    .filter(value -> !value.isEmpty() && !variable.isSecret())
+                    .ifPresent(value -> known.put(variable.name(), value));
+        }
+        return Pointers.mapTexts(
+                body,
+                (pointer, text) -> known.keySet().containsAll(references(text))
+                        ? substitute(text, known)
+                        : StringNode.valueOf(text));
+    }
+
+    private static List<String> references(String text) {
+        return REFERENCE
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private JsonNode substitute(String text, Map<String, String> values) {
