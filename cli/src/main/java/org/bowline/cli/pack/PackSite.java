@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bowline.applications.values.Values;
@@ -51,9 +50,6 @@ final class PackSite {
             Example:
               bowline pack site.yaml --have aurora.receipt --key acme.key
             """;
-
-    /** A password can contain any character, unless it then looks like a port that is followed by a path or query. */
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#])[^@\\s]*+@");
 
     private final PackOptions options;
     private final PrintStream log;
@@ -136,7 +132,6 @@ final class PackSite {
         List<SiteDefinition> resolved = new ArrayList<>();
         file.check("", () -> {
             SiteTemplate template = new SiteTemplate(file.json());
-            template.variables().forEach(this::checkDefault);
             resolved.add(template.resolve(
                     template.variables().stream().collect(Collectors.toMap(Variable::name, Variable::sample))));
             SiteValues.problems(template, schema).forEach(file::report);
@@ -158,13 +153,6 @@ final class PackSite {
         }
     }
 
-    private void checkDefault(Variable variable) {
-        if (variable.defaultValue().filter(URL_WITH_PASSWORD.asPredicate()).isPresent()) {
-            file.report(new SiteFileException(
-                    Pointers.child("/variables", variable.name()) + "/default", "a password must not be in the file"));
-        }
-    }
-
     private void checkSecrets(SharedSetting setting) {
         setting.values().forEach((field, values) -> {
             String pointer = Pointers.child(Pointers.child("/settings", setting.pid()), field);
@@ -172,7 +160,7 @@ final class PackSite {
                     !values.isEmpty() || !file.json().at(pointer).asString("").isEmpty(); // a variable can be empty
             boolean fromSecret = setting.secrets().containsKey(field);
             Optional<Boolean> secret = schema.isSecret(setting.pid(), field);
-            if (!fromSecret && values.stream().anyMatch(URL_WITH_PASSWORD.asPredicate())) {
+            if (!fromSecret && values.stream().anyMatch(Variable::hasPassword)) {
                 file.report(new SiteFileException(pointer, "the site would show the password in this URL"));
             } else if (isSet && secret.orElse(fromSecret) != fromSecret) {
                 file.report(new SiteFileException(

@@ -51,7 +51,7 @@ final class SiteSecrets {
                 problems.add(
                         new SiteFileException(
                                 pointer + "/values" + place,
-                                "the site would show this value, because neither its name nor the chart's schema marks it as secret"));
+                                "the site would show this value, because neither its name nor the chart's schema marks it as secret. If it is a URL with a password, give the variable such an example"));
             }
         }
         return problems;

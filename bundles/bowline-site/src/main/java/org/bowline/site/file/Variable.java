@@ -3,6 +3,7 @@ package org.bowline.site.file;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.identity.IpLiteral;
@@ -23,6 +24,9 @@ public record Variable(
         String name, String description, Type type, Optional<String> defaultValue, Optional<String> example) {
     private static final int MAX_LENGTH = 1000; // characters
     private static final int MAX_SECRET_LENGTH = 16 << 10; // characters; enough for a key in PEM format
+
+    /** A password can contain any character, unless it then looks like a port that is followed by a path or query. */
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#])[^@\\s]*+@");
 
     /** The kinds of value. */
     public enum Type {
@@ -82,6 +86,10 @@ public record Variable(
 
     /** Returns why a value is invalid, without quoting it. Only a variable whose default is empty can be empty. */
     public Optional<String> problem(String value) {
+        if (!isSecret() && value.length() <= MAX_LENGTH && hasPassword(value)) {
+            return Optional.of(name + " must not contain a password, because plans and receipts show its value."
+                    + " The site file has to give it the type secret");
+        }
         boolean valid = switch (type) {
             case TEXT, HOST -> isOptionalAndEmpty(value) || DisplayName.isValid(value, MAX_LENGTH);
             case NUMBER -> value.matches("-?\\d{1,18}");
@@ -90,6 +98,11 @@ public record Variable(
             case SECRET -> !value.isEmpty() && value.length() <= MAX_SECRET_LENGTH && !value.equals(Settings.MASK);
         };
         return valid ? Optional.empty() : Optional.of(name + " must be " + type.expected);
+    }
+
+    /** Returns whether a text contains a URL with a password. */
+    public static boolean hasPassword(String text) {
+        return URL_WITH_PASSWORD.matcher(text).find();
     }
 
     private boolean isOptionalAndEmpty(String value) {

@@ -17,6 +17,7 @@ import org.bowline.api.group.Group;
 import org.bowline.api.group.Precondition;
 import org.bowline.api.group.Slice;
 import org.bowline.site.file.ApplyAttempt;
+import org.bowline.site.file.Variable;
 import org.bowline.site.targets.Target;
 import org.bowline.spi.rest.Role;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,13 @@ public final class SiteHistory {
         public State started(ApplyAttempt attempt, Answers answers, Role role) {
             Map<String, String> all = new TreeMap<>(variables);
             all.putAll(answers.toRemember());
+            // An earlier package may have had a secret in an ordinary variable.
+            answers.variables().stream()
+                    .filter(Variable::isSecret)
+                    .map(Variable::name)
+                    .forEach(all::remove);
             Set<String> names = new TreeSet<>(unconfirmed);
+            names.retainAll(all.keySet());
             if (role.covers(Role.ADMIN)) {
                 // The plan has not shown a remembered value that is invalid for this package.
                 answers.values(false).forEach((name, shown) -> {

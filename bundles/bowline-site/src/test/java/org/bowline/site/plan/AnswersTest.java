@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.site.file.Variable;
+import org.bowline.spi.rest.Role;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
@@ -36,6 +37,30 @@ class AnswersTest {
                         problem -> assertThat(problem).startsWith("ip"),
                         problem -> assertThat(problem).contains("renamed"),
                         problem -> assertThat(problem).contains("typo"));
+    }
+
+    @Test
+    void aUrlWithAPasswordIsNeitherAcceptedNorQuoted() {
+        Answers answers = new Answers(
+                VARIABLES, Map.of("ip", "192.0.2.1", "host", "a"), Map.of("disk", "nfs://kim:hunter2@nas/backups"));
+
+        assertThat(answers.problems(List.of("a")))
+                .singleElement()
+                .asString()
+                .startsWith("disk")
+                .doesNotContain("hunter2");
+        assertThat(answers.toRemember()).isEmpty();
+    }
+
+    @Test
+    void aRememberedValueIsForgottenOnceItsVariableIsSecret() {
+        Map<String, String> remembered = Map.of("key", "was public", "ofAnotherPackage", "1");
+        SiteHistory.State site = new SiteHistory.State(null, null, remembered, List.of("key"));
+
+        SiteHistory.State next = site.started(null, new Answers(VARIABLES, remembered, Map.of()), Role.ADMIN);
+
+        assertThat(next.variables()).containsOnlyKeys("ofAnotherPackage");
+        assertThat(next.unconfirmed()).isEmpty();
     }
 
     @Test
