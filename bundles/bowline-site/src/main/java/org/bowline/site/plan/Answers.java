@@ -67,7 +67,8 @@ public record Answers(List<Variable> variables, Map<String, String> remembered, 
         return problems;
     }
 
-    private Optional<String> problem(Variable variable, List<String> hostNames) {
+    /** Returns why a variable needs another value, for example because its host has been renamed. */
+    Optional<String> problem(Variable variable, List<String> hostNames) {
         Optional<String> value = value(variable);
         if (value.isEmpty() && entered.containsKey(variable.name())) {
             return variable.problem(entered.get(variable.name()));

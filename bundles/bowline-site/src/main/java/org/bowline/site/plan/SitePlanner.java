@@ -62,8 +62,10 @@ public final class SitePlanner {
         Set<String> missingSecrets =
                 missingSecrets(targets.of(source.manifest(), source.resolve(answers.all()), List.of()));
         List<Field> fields = new ArrayList<>();
+        List<String> hostNames = targets.hosts().stream().map(HostRow::name).toList();
         for (Variable variable : answers.variables()) {
-            Optional<String> value = answers.value(variable);
+            Optional<String> value =
+                    answers.problem(variable, hostNames).isEmpty() ? answers.value(variable) : Optional.empty();
             boolean required = variable.isSecret() ? missingSecrets.contains(variable.name()) : value.isEmpty();
             fields.add(new Field(variable.name(), variable.description(), variable.type(), value.orElse(""), required));
         }
