@@ -48,6 +48,7 @@ public final class FakeUpdates implements Updates {
                 version,
                 2,
                 true,
+                false,
                 refused.isEmpty() ? Optional.of("acme") : Optional.empty(),
                 List.of(KEY),
                 List.of(
@@ -70,6 +71,7 @@ public final class FakeUpdates implements Updates {
                 "",
                 0,
                 true,
+                false,
                 Optional.empty(),
                 List.of(),
                 List.of(),
