@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -32,7 +33,15 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
 
     @Override
     public Comparison compare() throws IOException {
-        ReleaseView view = view();
+        Comparison comparison = compare(view());
+        return comparison.differs()
+                ? comparison.withLastFailure(
+                        ownRollout().flatMap(RolloutView::reason).orElse(""))
+                : comparison;
+    }
+
+    /** The site can be ahead because of its first installation, or because of a release with another name. */
+    static Comparison compare(ReleaseView view) {
         String title = view.name() + " " + view.version();
         Map<String, String> desired = Map.of(Comparison.VERSION, title);
         boolean installed = !view.parts().isEmpty()
@@ -46,12 +55,21 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
         boolean older = view.refused()
                 .filter(reason -> reason.is(Refusal.RELEASE_OLDER))
                 .isPresent();
-        if (older && view.parts().stream().allMatch(ReleaseTarget::isReached)) { // a later one may have rolled back
+        boolean mustNotDowngrade =
+                older || (!view.allowsDowngrade() && !view.parts().isEmpty());
+        if (mustNotDowngrade && view.parts().stream().allMatch(ReleaseTarget::isReached)) {
             return Comparison.of(Map.of(), Map.of(), false)
                     .withRemarks(List.of(title + " is skipped, because the site runs a later release"));
         }
-        return Comparison.of(Map.of(), desired, true)
-                .withLastFailure(ownRollout().flatMap(RolloutView::reason).orElse(""));
+        Map<String, String> laterVersions = new TreeMap<>();
+        Map<String, String> wanted = new TreeMap<>(desired);
+        for (ReleaseView.Part part : view.parts()) {
+            if (mustNotDowngrade && isReached(part) && !part.now().equals(Optional.of(part.version()))) {
+                laterVersions.put(part.feature(), part.now().orElseThrow());
+                wanted.put(part.feature(), part.version());
+            }
+        }
+        return Comparison.of(laterVersions, wanted, true);
     }
 
     private static boolean isReached(ReleaseView.Part part) {
