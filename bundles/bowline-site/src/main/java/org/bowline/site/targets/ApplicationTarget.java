@@ -1,7 +1,6 @@
 package org.bowline.site.targets;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,8 +73,26 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
                 Map.of(),
                 found.differs(),
                 needsReview(found),
-                List.of(),
+                health().flatMap(this::remarkOn).stream().toList(),
                 found.lastFailure());
+    }
+
+    private Optional<String> health() throws IOException {
+        return deployments.installed().stream()
+                .filter(one -> one.name().equals(application.name()))
+                .filter(one -> one.namespace().equals(application.namespace()))
+                .findFirst()
+                .map(Deployments.Installed::health);
+    }
+
+    /** A user may have stopped the application because it would damage its data, so a package does not start it. */
+    private Optional<String> remarkOn(String health) {
+        return switch (health) {
+            case "stopped" ->
+                Optional.of(name() + " was stopped at this site, and stays stopped. To start it, use app:start");
+            case "degraded" -> Optional.of(name() + " is degraded");
+            default -> Optional.empty();
+        };
     }
 
     /** Only the module's own plan tells what happens to existing data. */
@@ -116,12 +133,8 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
 
     @Override
     public Optional<String> problem() throws IOException {
-        return deployments.installed().stream()
-                .filter(one -> one.name().equals(application.name()))
-                .filter(one -> one.namespace().equals(application.namespace()))
-                .filter(one -> one.health().equals("down") || one.health().equals("unknown"))
-                .findFirst()
-                .map(one -> "The health of " + name() + " is " + one.health());
+        return health().filter(health -> health.equals("down") || health.equals("unknown"))
+                .map(health -> "The health of " + name() + " is " + health);
     }
 
     /** A chart can need the cluster, a newer API, or what another application installs. */

@@ -1,6 +1,7 @@
 package org.bowline.site.targets;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -75,9 +76,11 @@ record ClusterTarget(
         }
         ClusterView.Details running = cluster.get();
         String version = running.content().map(this::describe).orElse(running.provider());
-        List<String> remarks = running.name().equals(desired.name())
-                ? List.of()
-                : List.of("The cluster keeps its name " + running.name() + ", because it cannot be renamed");
+        List<String> remarks = new ArrayList<>();
+        if (!running.name().equals(desired.name())) {
+            remarks.add("The cluster keeps its name " + running.name() + ", because it cannot be renamed");
+        }
+        running.degraded().ifPresent(cause -> remarks.add("The cluster is degraded: " + cause));
         boolean differs = !running.content().equals(Optional.of(bundle.digest()));
         return Comparison.of(Map.of(Comparison.VERSION, version), wanted, differs)
                 .withRemarks(remarks);
