@@ -23,6 +23,7 @@ public final class FakeTarget implements Target {
     public boolean isPrerequisite;
     public Role role = Role.DEPLOYER;
     public Optional<String> problem = Optional.empty();
+    public Optional<String> awaited = Optional.empty();
     public Optional<Reason> refusal = Optional.empty();
     public String consent;
     public String risk = "A risk";
@@ -79,7 +80,17 @@ public final class FakeTarget implements Target {
 
     @Override
     public boolean isBusy() {
+        return awaited.isPresent();
+    }
+
+    @Override
+    public boolean changesOneAtATime() {
         return false;
+    }
+
+    @Override
+    public Optional<String> awaited() {
+        return awaited;
     }
 
     @Override

@@ -39,6 +39,11 @@ public final class SiteRefusals {
             409,
             "Another site package is being applied",
             "Wait for it to finish, or cancel it on the Activity page or with op:cancel.");
+    public static final RefusalType WAITING = RefusalType.of(
+            "site-step-waiting",
+            503,
+            "A step of the site package is waiting",
+            "Wait or fix the cause. To apply another package, cancel this one on the Activity page or with op:cancel.");
     public static final RefusalType FAILED = RefusalType.of(
             "site-apply-failed",
             409,

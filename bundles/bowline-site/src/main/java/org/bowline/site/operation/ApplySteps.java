@@ -1,16 +1,20 @@
 package org.bowline.site.operation;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bowline.api.Actor;
+import org.bowline.api.Reason;
+import org.bowline.api.RefusedException;
 import org.bowline.api.group.Group;
 import org.bowline.base.operation.Outcome;
 import org.bowline.base.operation.Run;
 import org.bowline.base.operation.StepAction;
 import org.bowline.base.operation.StepAttempt;
+import org.bowline.site.file.SiteRefusals;
 import org.bowline.site.operation.ApplyJob.Phase;
 import org.bowline.site.plan.Baseline;
 import org.bowline.site.plan.PlannedStep;
@@ -22,8 +26,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Performs the steps of an {@link ApplyJob}. Each asks a module for its state first, so any of them can be repeated.
+ *
+ * @param patience how long a step waits before it reports what it is waiting for
  */
-record ApplySteps(TargetSource source, SiteHistory history, Group group) implements StepAction<ApplyJob> {
+record ApplySteps(TargetSource source, SiteHistory history, Group group, Duration patience)
+        implements StepAction<ApplyJob> {
     private static final Logger LOG = LoggerFactory.getLogger(ApplySteps.class);
 
     /** Reads the package of an operation. */
@@ -46,7 +53,9 @@ record ApplySteps(TargetSource source, SiteHistory history, Group group) impleme
         Target target = target(run);
         // A crash can lose the outcome of this phase after the change has begun. A user's change can also be running.
         if (target.compare().differs()) {
-            attempt.await(() -> !target.isBusy());
+            if (target.changesOneAtATime()) {
+                awaitIdle(target, attempt);
+            }
             Comparison now = target.compare();
             if (now.differs()) {
                 Optional<String> objection = job.current().objection(now, history.baseline(target));
@@ -63,7 +72,7 @@ record ApplySteps(TargetSource source, SiteHistory history, Group group) impleme
     private Outcome<ApplyJob> await(Run<ApplyJob> run, StepAttempt attempt) throws IOException {
         ApplyJob job = run.state();
         Target target = target(run);
-        attempt.await(() -> !target.isBusy());
+        awaitIdle(target, attempt);
         Comparison now = target.compare();
         if (now.differs() || !now.lastFailure().isEmpty()) { // a change remains if its rollback has failed too
             return failed(
@@ -79,7 +88,7 @@ record ApplySteps(TargetSource source, SiteHistory history, Group group) impleme
     /** Without this, applying a package again would report success for a target that matches but does not work. */
     private Outcome<ApplyJob> verify(Run<ApplyJob> run, StepAttempt attempt) throws IOException {
         for (Target target : source.of(run)) {
-            attempt.await(() -> !target.isBusy());
+            awaitIdle(target, attempt);
             if (target.compare().differs()) {
                 return Outcome.failed(target.name() + " has changed since the plan, and no longer matches the package");
             }
@@ -89,6 +98,18 @@ record ApplySteps(TargetSource source, SiteHistory history, Group group) impleme
             }
         }
         return Outcome.next(run.state().at(Phase.RECORD));
+    }
+
+    /** Ends a long wait with a refusal, so that the operation shows the reason. Its next attempt waits again. */
+    private void awaitIdle(Target target, StepAttempt attempt) throws IOException {
+        long start = System.nanoTime();
+        attempt.await(() -> {
+            boolean busy = target.isBusy();
+            if (busy && System.nanoTime() - start >= patience.toNanos()) {
+                RefusedException.throwIf(target.awaited().map(what -> new Reason(SiteRefusals.WAITING, what)));
+            }
+            return !busy;
+        });
     }
 
     private Outcome<ApplyJob> record(Run<ApplyJob> run) throws IOException {

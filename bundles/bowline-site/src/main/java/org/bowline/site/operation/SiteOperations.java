@@ -61,6 +61,7 @@ public final class SiteOperations extends OperationLog<ApplyJob> implements Cont
     private static final Logger LOG = LoggerFactory.getLogger(SiteOperations.class);
     private static final String SUBJECT = "site";
     private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Group group;
     private final ReadyVoters voters;
@@ -115,7 +116,8 @@ public final class SiteOperations extends OperationLog<ApplyJob> implements Cont
         this.planner = planner;
         this.history = history;
         secrets = new EnteredSecrets(host.data());
-        runner = new OperationRunner<>(this, new ApplySteps(run -> targetsOf(run, packages, targets), history, group));
+        runner = new OperationRunner<>(
+                this, new ApplySteps(run -> targetsOf(run, packages, targets), history, group, PATIENCE));
     }
 
     /** A takeover or the restore of a backup changes the group's id, so neither continues an earlier operation. */

@@ -1,6 +1,7 @@
 package org.bowline.site.targets;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
@@ -46,14 +47,36 @@ record BackupTarget(SettingTarget setting, SiteStatusSource status) implements T
 
     @Override
     public boolean isBusy() {
+        return awaited().isPresent() && unreachableWriter().isEmpty();
+    }
+
+    @Override
+    public boolean changesOneAtATime() {
+        return setting.changesOneAtATime();
+    }
+
+    @Override
+    public Optional<String> awaited() {
         return summary()
                 .filter(backups -> backups.state() == AreaSummary.State.BUSY)
-                .isPresent();
+                .map(AreaSummary::detail);
     }
 
     @Override
     public Optional<String> problem() {
-        return summary().filter(backups -> backups.state().needsAttention()).map(AreaSummary::detail);
+        return summary()
+                .filter(backups -> backups.state().needsAttention())
+                .map(AreaSummary::detail)
+                .or(() -> awaited().isPresent() ? unreachableWriter() : Optional.empty());
+    }
+
+    /** The backup module would report that only after half an interval. */
+    private Optional<String> unreachableWriter() {
+        List<String> writer = setting.desired().values().getOrDefault("host", List.of());
+        return setting.pairing().hosts().stream()
+                .filter(host -> writer.contains(host.name()) && !Targets.isReachable(host))
+                .findFirst()
+                .map(host -> host.name() + " cannot write the first backup, because it is unreachable");
     }
 
     private Optional<AreaSummary> summary() {

@@ -99,14 +99,30 @@ record SettingTarget(Settings settings, Pairing pairing, SharedSetting desired) 
         settings.change(desired.pid(), desired.values(), Settings.ANY_REVISION, approval, actor);
     }
 
-    /** An unreachable host applies the setting when it returns. */
     @Override
     public boolean isBusy() {
+        return awaited().isPresent();
+    }
+
+    /** The new values may be what a host needs to apply the setting. */
+    @Override
+    public boolean changesOneAtATime() {
+        return false;
+    }
+
+    /** An unreachable host applies the setting when it returns. */
+    @Override
+    public Optional<String> awaited() {
         Set<HostId> reachable = pairing.hosts().stream()
                 .filter(Targets::isReachable)
                 .map(HostRow::id)
                 .collect(Collectors.toSet());
-        return hostsIn(Setting.State.PENDING).anyMatch(host -> reachable.contains(host.host()));
+        return hostsIn(Setting.State.PENDING)
+                .filter(host -> reachable.contains(host.host()))
+                .findFirst()
+                .map(host -> "%s has not applied the setting %s yet. %s"
+                        .formatted(host.name(), name(), host.reason())
+                        .strip());
     }
 
     @Override

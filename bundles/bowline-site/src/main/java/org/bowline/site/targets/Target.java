@@ -44,6 +44,16 @@ public interface Target {
     /** Returns whether the module is changing the target. Cheap enough to be polled. */
     boolean isBusy() throws IOException;
 
+    /** Returns whether a change must not start while the target {@linkplain #isBusy is busy}. */
+    default boolean changesOneAtATime() {
+        return true;
+    }
+
+    /** Returns what a busy target is waiting for, unless its module shows that in an operation of its own. */
+    default Optional<String> awaited() {
+        return Optional.empty();
+    }
+
     /** Returns why the target does not work, whether or not it is in its desired state. */
     Optional<String> problem() throws IOException;
 

@@ -1,14 +1,17 @@
 package org.bowline.site.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.Actor;
+import org.bowline.api.RefusedException;
 import org.bowline.api.content.Digest;
 import org.bowline.api.group.Member;
 import org.bowline.base.operation.Outcome;
@@ -17,6 +20,7 @@ import org.bowline.site.FakeTarget;
 import org.bowline.site.operation.ApplyJob.Phase;
 import org.bowline.site.plan.PlannedStep;
 import org.bowline.site.plan.SiteHistory;
+import org.bowline.site.targets.Targets;
 import org.bowline.testkit.FakeClusters;
 import org.bowline.testkit.MemoryGroup;
 import org.bowline.testkit.TestHost;
@@ -36,7 +40,7 @@ class ApplyStepsTest {
         Member self = new Member(
                 identity.id(), identity.key(), TestHost.linkable("a", data).facts(), 0);
         MemoryGroup group = new MemoryGroup(new MemoryGroup.World(), self);
-        steps = new ApplySteps(run -> List.of(first, second), new SiteHistory(group), group);
+        steps = new ApplySteps(run -> List.of(first, second), new SiteHistory(group), group, Duration.ZERO);
     }
 
     private static ApplyJob job(Phase phase) {
@@ -67,6 +71,19 @@ class ApplyStepsTest {
 
         assertThat(first.starts).hasSize(1);
         assertThat(second.starts).isEmpty();
+    }
+
+    @Test
+    void aTargetThatIsStuckCanBeChangedAndItsStepSaysWhatItWaitsFor() throws IOException {
+        first.awaited = Optional.of("b has not applied the setting yet");
+
+        perform(Phase.START);
+
+        assertThat(first.starts).hasSize(1);
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> perform(Phase.AWAIT))
+                .withMessageContaining("b has not applied")
+                .matches(refusal -> Targets.isTemporary(refusal.reason()));
     }
 
     @Test
