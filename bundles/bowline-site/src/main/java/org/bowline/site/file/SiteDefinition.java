@@ -22,6 +22,14 @@ public record SiteDefinition(
     /** The PID of the setting that the section {@code backup} changes. */
     public static final String BACKUP = "bowline.backup";
 
+    /** Returns the name of the host that writes scheduled backups, if the file names one and keeps them enabled. */
+    public Optional<String> backupHost() {
+        return backup.map(SharedSetting::values)
+                .filter(fields -> !List.of().equals(fields.get("directory")))
+                .flatMap(fields ->
+                        fields.getOrDefault("host", List.of()).stream().findFirst());
+    }
+
     /**
      * Some fields of a setting. The others are left as they are.
      *

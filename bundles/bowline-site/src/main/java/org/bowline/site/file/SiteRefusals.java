@@ -29,6 +29,11 @@ public final class SiteRefusals {
             409,
             "The site lacks hosts that the site package needs",
             "Link the missing hosts, or switch them on. Then apply the package again.");
+    public static final RefusalType BACKUP_HOST = RefusalType.of(
+            "site-backup-host-invalid",
+            409,
+            "The host for the backups would not be a leader",
+            "Connect the backup disk to a leader or a control-plane node, and name that host. Then apply the package again.");
     public static final RefusalType UNSETTLED = RefusalType.of(
             "site-unsettled",
             409,

@@ -6,13 +6,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.bowline.api.Reason;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.NodeRole;
 import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
+import org.bowline.site.file.SiteDefinition;
 import org.bowline.site.file.SiteDefinition.Hosts;
-import org.bowline.site.file.SiteDefinition.Kubernetes;
 import org.bowline.site.file.SiteRefusals;
 import org.bowline.spi.monitoring.AreaSummary;
 
@@ -23,17 +24,28 @@ import org.bowline.spi.monitoring.AreaSummary;
  * @param remarks sentences about nodes that keep another role than the file names
  */
 public record NodeSelection(List<JoiningNode> joining, List<Reason> problems, List<String> remarks) {
-    static final NodeSelection NONE = new NodeSelection(List.of(), List.of(), List.of());
-
-    /** A pure function. Unless hosts are named, it takes this host first, and then the reachable ones by name. */
-    static NodeSelection of(Kubernetes desired, List<HostRow> hosts, List<ClusterView.Node> nodes) {
+    /**
+     * A pure function. Unless hosts are named, it takes this host first, then the one that writes the backups, and then
+     * the other reachable ones by name.
+     */
+    static NodeSelection of(SiteDefinition definition, List<HostRow> hosts, List<ClusterView.Node> nodes) {
         NodeSelection selection = new NodeSelection(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Map<HostId, NodeRole> roles = new HashMap<>();
         nodes.forEach(node -> roles.put(node.host(), node.role()));
-        selection.addNamed(desired.controlPlane(), NodeRole.CONTROL_PLANE, hosts, roles);
-        selection.addNamed(desired.workers(), NodeRole.WORKER, hosts, roles);
-        selection.addAny(desired.controlPlane(), NodeRole.CONTROL_PLANE, hosts, roles);
-        selection.addAny(desired.workers(), NodeRole.WORKER, hosts, roles);
+        Optional<String> backupHost = definition.backupHost();
+        List<HostRow> ordered = hosts.stream()
+                .sorted(Comparator.comparing((HostRow host) -> !host.self())
+                        .thenComparing(host -> !backupHost.equals(Optional.of(host.name())))
+                        .thenComparing(HostRow::name)
+                        .thenComparing(HostRow::id))
+                .toList();
+        definition.kubernetes().ifPresent(desired -> {
+            selection.addNamed(desired.controlPlane(), NodeRole.CONTROL_PLANE, ordered, roles);
+            selection.addNamed(desired.workers(), NodeRole.WORKER, ordered, roles);
+            selection.addAny(desired.controlPlane(), NodeRole.CONTROL_PLANE, ordered, roles);
+            selection.addAny(desired.workers(), NodeRole.WORKER, ordered, roles);
+        });
+        backupHost.ifPresent(name -> selection.requireLeader(name, ordered, roles));
         return new NodeSelection(
                 List.copyOf(selection.joining), List.copyOf(selection.problems), List.copyOf(selection.remarks));
     }
@@ -60,12 +72,8 @@ public record NodeSelection(List<JoiningNode> joining, List<Reason> problems, Li
         if (!wanted.names().isEmpty()) {
             return;
         }
-        List<HostRow> free = hosts.stream()
-                .filter(host -> !roles.containsKey(host.id()))
-                .sorted(Comparator.comparing((HostRow host) -> !host.self())
-                        .thenComparing(HostRow::name)
-                        .thenComparing(HostRow::id))
-                .toList();
+        List<HostRow> free =
+                hosts.stream().filter(host -> !roles.containsKey(host.id())).toList();
         List<HostRow> reachable = free.stream().filter(Targets::isReachable).toList();
         int existing = Collections.frequency(roles.values(), role);
         int needed = wanted.allOthers() ? reachable.size() : Math.max(0, wanted.count() - existing);
@@ -80,6 +88,20 @@ public record NodeSelection(List<JoiningNode> joining, List<Reason> problems, Li
             free.stream()
                     .filter(host -> !Targets.isReachable(host))
                     .forEach(host -> remarks.add(host.name() + " does not become a node, because it is unreachable"));
+        }
+    }
+
+    /** Otherwise the last step would fail, when the roles can no longer change. */
+    private void requireLeader(String backupHost, List<HostRow> hosts, Map<HostId, NodeRole> roles) {
+        List<String> leaders = hosts.stream()
+                .filter(host -> roles.isEmpty() ? host.self() : roles.get(host.id()) == NodeRole.CONTROL_PLANE)
+                .map(HostRow::name)
+                .toList();
+        if (problems.isEmpty() && !leaders.contains(backupHost)) {
+            problems.add(new Reason(
+                    SiteRefusals.BACKUP_HOST,
+                    "%s cannot write the backups, because only %s can do that"
+                            .formatted(backupHost, AreaSummary.names(leaders))));
         }
     }
 

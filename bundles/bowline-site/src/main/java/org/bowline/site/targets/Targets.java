@@ -73,10 +73,7 @@ public final class Targets {
     public NodeSelection selectNodes(SiteDefinition definition) {
         List<ClusterView.Node> nodes =
                 clusters.view().cluster().map(ClusterView.Details::nodes).orElse(List.of());
-        return definition
-                .kubernetes()
-                .map(kubernetes -> NodeSelection.of(kubernetes, pairing.hosts(), nodes))
-                .orElse(NodeSelection.NONE);
+        return NodeSelection.of(definition, pairing.hosts(), nodes);
     }
 
     /**

@@ -22,6 +22,7 @@ class NodeSelectionTest {
 
     private final List<HostRow> hosts = new ArrayList<>(List.of(host("d"), host("c"), host("b"), host("a")));
     private final List<ClusterView.Node> nodes = new ArrayList<>();
+    private Optional<SiteDefinition.SharedSetting> backup = Optional.empty();
 
     private static HostRow host(String name) {
         HostRow.Cell healthy = new HostRow.Cell("healthy", 100, "", "");
@@ -46,7 +47,14 @@ class NodeSelectionTest {
     }
 
     private NodeSelection select(Hosts controlPlane, Hosts workers) {
-        return NodeSelection.of(new SiteDefinition.Kubernetes("c", "", controlPlane, workers, Map.of()), hosts, nodes);
+        var kubernetes = new SiteDefinition.Kubernetes("c", "", controlPlane, workers, Map.of());
+        return NodeSelection.of(
+                new SiteDefinition(List.of(), List.of(), Optional.of(kubernetes), List.of(), backup), hosts, nodes);
+    }
+
+    private void backUpOn(String host, String... directory) {
+        Map<String, List<String>> fields = Map.of("host", List.of(host), "directory", List.of(directory));
+        backup = Optional.of(new SiteDefinition.SharedSetting(SiteDefinition.BACKUP, fields, Map.of()));
     }
 
     private List<String> names(NodeSelection selection, NodeRole role) {
@@ -63,6 +71,26 @@ class NodeSelectionTest {
 
         assertThat(names(selection, NodeRole.CONTROL_PLANE)).containsExactly("d", "a", "b");
         assertThat(names(selection, NodeRole.WORKER)).containsExactly("c");
+    }
+
+    @Test
+    void theHostWithTheBackupDiskBecomesAControlPlaneNode() {
+        backUpOn("c", "/mnt");
+
+        NodeSelection selection = select(new Hosts(List.of(), 3, false), ALL);
+
+        assertThat(names(selection, NodeRole.CONTROL_PLANE)).containsExactly("d", "c", "a");
+        assertThat(selection.problems()).isEmpty();
+    }
+
+    @Test
+    void backupsCannotBeScheduledOnAWorker() {
+        Hosts one = new Hosts(List.of(), 1, false);
+        backUpOn("c", "/mnt");
+        assertThat(select(one, ALL).problems()).map(Reason::refusal).containsExactly(SiteRefusals.BACKUP_HOST);
+
+        backUpOn("c"); // turns the schedule off
+        assertThat(select(one, ALL).problems()).isEmpty();
     }
 
     @Test
