@@ -2,6 +2,7 @@ package org.bowline.site.targets;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
@@ -35,9 +36,20 @@ record BackupTarget(SettingTarget setting, SiteStatusSource status) implements T
 
     @Override
     public Plan plan(Actor actor) throws IOException {
-        return Plan.titled("Schedule backups, and wait for the first one")
-                .include(setting.plan(actor))
-                .build();
+        Comparison values = compare();
+        boolean moves = differs(values, "host") || differs(values, "directory");
+        boolean isOff = "".equals(values.desired().get("directory"));
+        Plan.Builder plan = Plan.titled(
+                        moves && !isOff ? "Schedule backups, and wait for the first one" : "Change the backup schedule")
+                .include(setting.plan(actor));
+        if (!moves && differs(values, "publicKeys")) {
+            plan.warning("The new keys apply from the next backup. Keep the old private key for the existing ones");
+        }
+        return plan.build();
+    }
+
+    private static boolean differs(Comparison values, String field) {
+        return !Objects.equals(values.current().get(field), values.desired().get(field));
     }
 
     @Override
