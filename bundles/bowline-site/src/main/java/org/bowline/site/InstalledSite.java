@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
 import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.ContentStore;
 import org.bowline.api.content.Digest;
+import org.bowline.api.identity.HostId;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.update.ReleaseView;
@@ -66,13 +68,23 @@ public final class InstalledSite {
     }
 
     List<Receipt.Host> hosts() {
+        Set<HostId> lackingRelease = updates.view().hosts().stream()
+                .filter(host -> !host.upToDate().orElse(true))
+                .map(UpdatesView.HostState::host)
+                .collect(Collectors.toSet());
+        Map<HostId, String> olderKubernetes = kubernetes().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .collect(Collectors.toMap(
+                        ClusterView.Node::host, node -> node.outdated().orElse("")));
         return pairing.hosts().stream()
                 .map(host -> new Receipt.Host(
                         host.id(),
                         host.name(),
                         host.role().orElse(""),
                         host.version(),
-                        host.health().state()))
+                        host.health().state(),
+                        lackingRelease.contains(host.id()),
+                        olderKubernetes.getOrDefault(host.id(), "")))
                 .toList();
     }
 

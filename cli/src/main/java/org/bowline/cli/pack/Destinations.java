@@ -15,6 +15,7 @@ import org.bowline.site.file.Receipt;
 import org.bowline.site.file.ReceiptFile;
 import org.bowline.site.file.SiteDefinition;
 import org.bowline.site.file.SiteFileException;
+import org.bowline.spi.monitoring.AreaSummary;
 
 /**
  * What the files of {@code --have} say about the sites that a package is for.
@@ -77,6 +78,15 @@ record Destinations(Inventory inventory, List<Receipt> receipts) {
                     "/kubernetes/bundle",
                     "%s runs Kubernetes %s, and can upgrade only to the next minor version, not to %s"
                             .formatted(receipt.site(), receipt.kubernetes(), bundle.version())));
+        } else if (step == 1 && !receipt.outdatedNodes().isEmpty()) {
+            file.report(new SiteFileException(
+                    "/kubernetes/bundle",
+                    "%s has not finished its upgrade to Kubernetes %s on %s, so it cannot upgrade to %s yet"
+                            .formatted(
+                                    receipt.site(),
+                                    receipt.kubernetes(),
+                                    AreaSummary.names(receipt.outdatedNodes()),
+                                    bundle.version())));
         }
     }
 

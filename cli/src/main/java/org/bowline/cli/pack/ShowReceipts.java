@@ -86,6 +86,11 @@ public final class ShowReceipts {
         long healthy = receipt.hosts().stream()
                 .filter(host -> "healthy".equals(host.health()))
                 .count();
+        String versions = receipt.hosts().stream()
+                .map(Receipt.Host::version)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
         Stream<String> cells = Stream.of(
                 site,
                 LocalDate.ofInstant(receipt.time(), ZoneOffset.UTC).toString(),
@@ -93,15 +98,30 @@ public final class ShowReceipts {
                 last.map(attempt -> label(attempt.result())).orElse(""),
                 label(receipt.status().state()),
                 healthy + "/" + receipt.hosts().size(),
-                receipt.hosts().stream()
-                        .map(Receipt.Host::version)
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(", ")),
-                receipt.kubernetes(),
+                withOutdated(
+                        versions,
+                        receipt.hosts().stream()
+                                .filter(Receipt.Host::lacksRelease)
+                                .count()),
+                withOutdated(receipt.kubernetes(), receipt.outdatedNodes().size()),
                 backup(receipt),
                 receipt.applications().stream().map(ShowReceipts::application).collect(Collectors.joining(", ")));
         return cells.map(cell -> cell.isEmpty() ? "-" : safe(cell)).toList();
+    }
+
+    private static String withOutdated(String version, long hosts) {
+        return hosts == 0 ? version : version + " (" + hosts + " outdated)";
+    }
+
+    private static String host(Receipt.Host host) {
+        return Stream.of(
+                        host.name() + ": " + host.health(),
+                        "Bowline " + host.version(),
+                        host.role(),
+                        host.lacksRelease() ? "lacks a release" : "",
+                        host.olderKubernetes().isEmpty() ? "" : "still runs " + host.olderKubernetes())
+                .filter(text -> text != null && !text.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     private static String backup(Receipt receipt) {
@@ -145,10 +165,7 @@ public final class ShowReceipts {
             line.accept("Completed", completed.title());
         }
         receipt.variables().forEach((name, value) -> line.accept("Variable", name + "=" + value));
-        for (Receipt.Host host : receipt.hosts()) {
-            String role = host.role().isEmpty() ? "" : ", " + host.role();
-            line.accept("Host", "%s: %s, Bowline %s%s".formatted(host.name(), host.health(), host.version(), role));
-        }
+        receipt.hosts().forEach(one -> line.accept("Host", host(one)));
         receipt.modules().forEach((name, version) -> line.accept("Module", name + " " + version));
         line.accept("Kubernetes", receipt.kubernetes().isEmpty() ? "none" : receipt.kubernetes());
         receipt.applications()

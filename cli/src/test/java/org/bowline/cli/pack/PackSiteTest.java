@@ -130,6 +130,19 @@ class PackSiteTest {
     }
 
     @Test
+    void aReceiptShowsANodeThatHasNotBeenUpgraded() throws IOException {
+        Path behind = new TestReceipt("aurora")
+                .withKubernetes("1.34.3")
+                .withOutdatedNode("Kubernetes 1.33.7")
+                .write(directory.resolve("a"));
+
+        offline("show " + behind);
+        assertThat(log.toString(UTF_8)).contains("edge-1: healthy, Bowline 0.1.0, still runs Kubernetes 1.33.7");
+        offline("show " + behind + " " + new TestReceipt("boreas").write(directory.resolve("b")));
+        assertThat(log.toString(UTF_8)).contains("1.34.3 (1 outdated)");
+    }
+
+    @Test
     void theFleetTableNamesTheFilesOfSitesWithTheSameName() throws IOException {
         Path first = new TestReceipt("ferry").write(directory.resolve("aurora.receipt"));
         Path second = new TestReceipt("ferry").write(directory.resolve("boreas.receipt"));

@@ -21,6 +21,7 @@ final class TestReceipt {
     private final String site;
     private String inventory = "";
     private String kubernetes = "";
+    private String olderKubernetes = "";
     private ApplyAttempt applied;
 
     TestReceipt(String site) {
@@ -34,6 +35,11 @@ final class TestReceipt {
 
     TestReceipt withKubernetes(String version) {
         kubernetes = version;
+        return this;
+    }
+
+    TestReceipt withOutdatedNode(String title) {
+        olderKubernetes = title;
         return this;
     }
 
@@ -59,7 +65,7 @@ final class TestReceipt {
                 applied,
                 applied,
                 Map.of(),
-                List.of(new Receipt.Host(host.id(), "edge-1", "", "0.1.0", "healthy")),
+                List.of(new Receipt.Host(host.id(), "edge-1", "", "0.1.0", "healthy", false, olderKubernetes)),
                 kubernetes,
                 Map.of(),
                 List.of(new Deployments.Installed("shop", "shop", "shop", "1.0.0", "down")),

@@ -49,6 +49,27 @@ public record Receipt(
      *
      * @param role its role in the cluster; empty if it has none
      * @param version the version of its agent
+     * @param lacksRelease whether it is known not to run the site's versions of the agent and of the modules
+     * @param olderKubernetes the title of the bundle that it still runs; empty unless it has yet to be upgraded
      */
-    public record Host(HostId id, String name, String role, String version, String health) {}
+    public record Host(
+            HostId id,
+            String name,
+            String role,
+            String version,
+            String health,
+            boolean lacksRelease,
+            String olderKubernetes) {
+        public Host {
+            Objects.requireNonNull(olderKubernetes, "olderKubernetes");
+        }
+    }
+
+    /** Returns the names of the nodes that do not run {@link #kubernetes} yet. */
+    public List<String> outdatedNodes() {
+        return hosts.stream()
+                .filter(host -> !host.olderKubernetes().isEmpty())
+                .map(Host::name)
+                .toList();
+    }
 }
