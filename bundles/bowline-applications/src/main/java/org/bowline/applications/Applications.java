@@ -37,6 +37,7 @@ import org.bowline.applications.model.VersionChoices;
 import org.bowline.applications.plan.Planned;
 import org.bowline.applications.plan.Planner;
 import org.bowline.applications.plan.UpgradeAdvice;
+import org.bowline.applications.privilege.PrivilegeScan;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationOperations;
 import org.bowline.applications.state.ApplicationSlice;
@@ -242,6 +243,13 @@ public final class Applications {
                     state.application().release().name() + " is not installed");
         }
         return state.currentRevision(releases);
+    }
+
+    /** Returns whether the installed revision, if there is one, has a privilege that needs consent. */
+    boolean isPrivileged(ReleaseState state) throws IOException {
+        Optional<Releases.Stored> current = state.current();
+        return current.isPresent()
+                && !PrivilegeScan.of(current.get(), releases, kubernetes.api()).isEmpty();
     }
 
     /** Returns the packages that an installed application can change to. */

@@ -192,17 +192,18 @@ public final class DesiredStates implements Deployments {
     public Export export(String name, String namespace) throws IOException {
         ReleaseState state = applications.state(release(name, namespace));
         Revision revision = applications.installed(state);
+        boolean privileged = applications.isPrivileged(state);
         Optional<Digest> id = applications.versions(state).installed();
         if (id.isEmpty()) {
             String file = revision.chart() + "-" + revision.version() + ".tar";
-            return new Export(file, true, revision.values().masked().toString());
+            return new Export(file, true, revision.values().masked().toString(), privileged);
         }
         ChartPackage source = packages.find(id.get().value());
         try (MemoryBudget budget = MemoryBudget.open("The chart")) {
             SchemaSecrets schema =
                     SchemaSecrets.of(packages.files(source, budget).schema(), budget);
             ObjectNode values = revision.values().declaring(schema.all()).maskedWithout(schema.generated());
-            return new Export(source.item().name(), source.envelope().isPresent(), values.toString());
+            return new Export(source.item().name(), source.envelope().isPresent(), values.toString(), privileged);
         }
     }
 

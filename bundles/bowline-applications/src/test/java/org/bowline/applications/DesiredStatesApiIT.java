@@ -64,6 +64,26 @@ class DesiredStatesApiIT extends ModuleFixture {
     }
 
     @Test
+    void anExportSaysWhetherTheApplicationHasPrivileges() throws IOException {
+        reach(desired("1.0.0", "{}"));
+        assertThat(deployments.export(shop.name(), shop.namespace()).privileged())
+                .isFalse();
+        content.addPackage("3.0.0", """
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: root}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+                subjects: [{kind: User, name: eve}]
+                """);
+
+        deployments.start(plainDesired("3.0.0"), Approval.accepting("unsigned,privileges"), USER);
+
+        assertThat(finish(steps)).isEmpty();
+        assertThat(deployments.export(shop.name(), shop.namespace()).privileged())
+                .isTrue();
+    }
+
+    @Test
     void valuesThatHelmStoresInAnotherFormDoNotDiffer() throws IOException {
         reach(desired(
                 "1.0.0", "{password: a, ratio: 1.0, half: 0.5, big: 10000000000, none: null, empty: {}, list: []}"));

@@ -128,6 +128,9 @@ final class SiteFileBuilder {
         entry.put(
                 export.isPackage() ? "package" : "chart",
                 SiteTemplate.escape(export.file().replaceFirst(".*/", "")));
+        if (export.privileged()) {
+            entry.put("privileged", true);
+        }
         JsonNode exported;
         try (MemoryBudget budget = MemoryBudget.open("The values of " + application.name())) {
             exported = Json.tree(export.values().getBytes(StandardCharsets.UTF_8), budget);

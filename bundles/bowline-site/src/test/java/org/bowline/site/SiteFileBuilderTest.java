@@ -21,13 +21,14 @@ class SiteFileBuilderTest {
 
         builder.addApplication(
                 new Deployments.Installed("shop", "sales", "shop", "1.0.0", "healthy"),
-                new Deployments.Export("apps/shop-1.0.0.tar", true, values));
+                new Deployments.Export("apps/shop-1.0.0.tar", true, values, true));
 
         SiteTemplate template = new SiteTemplate(new ObjectMapper().valueToTree(new Yaml().load(builder.toYaml())));
         SiteDefinition.Application shop =
                 template.resolve(Map.of()).applications().get(0);
         assertThat(shop.values()).isEqualTo(new ObjectMapper().readTree(values));
         assertThat(shop.secrets()).isEqualTo(Map.of("/db/password", "shopDbPassword"));
+        assertThat(shop.privileged()).isTrue();
         assertThat(shop.namespace()).isEqualTo("sales");
         assertThat(shop.source()).isEqualTo("shop-1.0.0.tar");
     }

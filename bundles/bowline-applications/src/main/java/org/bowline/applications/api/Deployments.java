@@ -74,8 +74,9 @@ public interface Deployments {
      * @param file the name of the content item that contains its chart
      * @param isPackage false if that item is only a chart, without its images
      * @param values JSON in which secrets are masked. Secrets that the chart has Bowline generate are left out
+     * @param privileged whether its installation needs consent to privileges
      */
-    record Export(String file, boolean isPackage, String values) {}
+    record Export(String file, boolean isPackage, String values, boolean privileged) {}
 
     /** Returns the installed applications, sorted by name. Does not block. */
     List<Installed> installed() throws IOException;
