@@ -38,8 +38,12 @@ record BackupDirectory(Path path, String series) {
     /** If the disk is not mounted, backups would fill the host's own disk, and be lost with it. */
     void requireOtherDisk(Path data) throws IOException {
         if (!isOnOtherDisk(path, data)) {
-            throw new IOException(path + " is not a directory on a separately mounted disk");
+            throw missingDisk(path);
         }
+    }
+
+    static IOException missingDisk(Path directory) {
+        return new IOException(directory + " is not a directory on a separately mounted disk");
     }
 
     /** Returns whether a directory exists, and is not in memory, on the root file system or on that of the data. */

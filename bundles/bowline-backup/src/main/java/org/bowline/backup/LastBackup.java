@@ -31,6 +31,10 @@ record LastBackup(
         return new LastBackup("", null, time, file, verified, "", "");
     }
 
+    LastBackup withoutFailure() {
+        return new LastBackup(destination, writer, time, file, verified, gaps, "");
+    }
+
     /** Returns the record after a failed attempt. */
     LastBackup after(BackupScope attempt, IOException cause) {
         if (attempt == BackupScope.SCHEDULED_SITE && attempt.isPostponedBy(cause)) {

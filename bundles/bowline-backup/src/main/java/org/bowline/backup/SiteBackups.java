@@ -349,9 +349,22 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             return;
         }
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
+        BackupScope scope = due ? BackupScope.SCHEDULED_SITE : BackupScope.REPEATED_SITE;
+        Path directory = Path.of(values.directory());
+        LastBackup withoutDisk = last.after(scope, BackupDirectory.missingDisk(directory));
+        if (last.equals(withoutDisk)) { // no backoff, because whoever mounts the disk waits for the result
+            if (!isOnOtherDisk(directory)) {
+                return;
+            }
+            last = last.withoutFailure();
+            group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, last)));
+        }
         backoff.recordFailure();
         long start = System.nanoTime();
-        LastBackup next = attempt(due ? BackupScope.SCHEDULED_SITE : BackupScope.REPEATED_SITE, values, last);
+        LastBackup next = attempt(scope, values, last);
+        if (next.equals(withoutDisk)) {
+            backoff.reset();
+        }
         Duration pause = Duration.ofNanos(System.nanoTime() - start).multipliedBy(PAUSE_FACTOR);
         if (pause.compareTo(repeat.remaining()) > 0) {
             repeat.pauseFor(pause);

@@ -31,6 +31,8 @@ import org.bowline.testkit.TestHost;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupScheduleTest {
@@ -115,6 +117,19 @@ class BackupScheduleTest {
         set("host", "edge-7");
 
         assertThat(site.status().problem()).contains("edge-7", "not a host of this site");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void noticesAMountedDiskWithoutABackoff(@TempDir Path mounts) throws IOException {
+        Path disk = mounts.resolve("usb");
+        set("directory", disk.toString());
+        await().until(() -> site.status().problem().contains("separately mounted"));
+
+        Files.createSymbolicLink(disk, Path.of("/proc")); // another file system that needs no root
+        set("keep", "7"); // changes nothing, but starts the next round
+
+        await().until(() -> !site.status().problem().contains("separately mounted"));
     }
 
     @Test
