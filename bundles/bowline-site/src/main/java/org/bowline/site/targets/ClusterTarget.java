@@ -126,7 +126,13 @@ record ClusterTarget(
 
     @Override
     public Plan plan(Actor actor) throws IOException {
-        return clusters.plan(change(), actor);
+        Plan own = clusters.plan(change(), actor);
+        String title = switch (aspect) { // the cluster module has one title for all three
+            case VERSION -> cluster().isPresent() ? "Upgrade Kubernetes" : own.title();
+            case PARAMETERS -> "Change the parameters of the cluster";
+            case NODES -> "Add nodes to the cluster";
+        };
+        return Plan.titled(title).include(own).build();
     }
 
     @Override
