@@ -64,6 +64,17 @@ class DesiredStatesApiIT extends ModuleFixture {
     }
 
     @Test
+    void aSecretThatTheChartDoesNotDeclareIsGeneratedOnRequest() throws IOException {
+        Digest item = desired("1.0.0", "{}").item();
+        List<String> generate = List.of("/mail/token");
+
+        Map<String, String> secrets =
+                reach(new Deployments.Desired(shop.name(), shop.namespace(), item, "{}", generate, Optional.of(120)));
+
+        assertThat(secrets.get("/mail/token")).hasSizeGreaterThan(15);
+    }
+
+    @Test
     void anExportSaysWhetherTheApplicationHasPrivileges() throws IOException {
         reach(desired("1.0.0", "{}"));
         assertThat(deployments.export(shop.name(), shop.namespace()).privileged())
@@ -76,7 +87,7 @@ class DesiredStatesApiIT extends ModuleFixture {
                 subjects: [{kind: User, name: eve}]
                 """);
 
-        deployments.start(plainDesired("3.0.0"), Approval.accepting("unsigned,privileges"), USER);
+        deployments.start(desired("3.0.0", "{}"), Approval.accepting("unsigned,privileges"), USER);
 
         assertThat(finish(steps)).isEmpty();
         assertThat(deployments.export(shop.name(), shop.namespace()).privileged())

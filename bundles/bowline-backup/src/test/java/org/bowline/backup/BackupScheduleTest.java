@@ -129,7 +129,9 @@ class BackupScheduleTest {
         Files.createSymbolicLink(disk, Path.of("/proc")); // another file system that needs no root
         set("keep", "7"); // changes nothing, but starts the next round
 
-        await().until(() -> !site.status().problem().contains("separately mounted"));
+        await("sooner than the first backoff ends")
+                .atMost(Duration.ofSeconds(50))
+                .until(() -> !site.status().problem().contains("separately mounted"));
     }
 
     @Test
