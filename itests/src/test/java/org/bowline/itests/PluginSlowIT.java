@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 /** Tests third-party plug-ins: building against the API, signing, deploying and removing. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PluginSlowIT {
-    private static final Path JAR = Path.of(System.getProperty("bowline.plugin"));
+    static final Path JAR = Path.of(System.getProperty("bowline.plugin"));
     private static final Path TRANSPORT_JAR = Path.of(System.getProperty("bowline.plugin.transport"));
     private static final String NAME = "com.example.hello";
     private static final String TRANSPORT = "com.example.tls";

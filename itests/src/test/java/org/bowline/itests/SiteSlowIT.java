@@ -14,6 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.bowline.base.application.PackageHeader;
+import org.bowline.base.application.SiteManifest;
+import org.bowline.base.archive.TarHeader;
+import org.bowline.base.release.Envelope;
 import org.bowline.itests.release.AgentCopy;
 import org.bowline.itests.release.ReleaseSite;
 import org.junit.jupiter.api.AutoClose;
@@ -54,6 +58,10 @@ class SiteSlowIT {
     static void twoLinkedHosts() throws Exception {
         site = TestAgents.releaseSite("site-packages", files);
         site.beforeFirstStart(agent -> agent.withJvmOption(TestAgents.FAST_CIPHERS));
+        site.beforeFirstStart(agent -> Files.writeString(
+                Files.createDirectories(agent.base().resolve("etc/publishers/sites"))
+                        .resolve("tests.pem"),
+                site.releases().key().publisher().pem()));
         leader = site.start(TestAgents.agent("alpha"));
         site.start(TestAgents.agent("beta"));
         site.awaitReady();
@@ -97,6 +105,46 @@ class SiteSlowIT {
 
     @Test
     @Order(2)
+    void aTrustedSignatureNeedsNoConsentAndAnEditedDefinitionIsRefused() throws Exception {
+        Envelope signed = site.releases().key().sign(withBanner("Welcome"));
+        Envelope edited = new Envelope(Envelope.SITE_TYPE, withBanner("Forged").payload(), signed.signatures());
+
+        assertThat(run(0, "", "site:apply --dry-run " + write(signed, "signed.tar")))
+                .contains("Signed by tests")
+                .doesNotContain("unsigned");
+        assertThat(apply(5, write(edited, "edited.tar"))).contains("does not match");
+
+        assertThat(leader.rest().get("/config/bowline.banner").toString()).doesNotContain("Forged");
+        run(0, "", "content:remove -y signed.tar");
+        run(0, "", "content:remove -y edited.tar");
+    }
+
+    private static Envelope withBanner(String text) throws IOException {
+        String definition = """
+                {"name": "ferry", "version": 1, "settings": {"bowline.banner": {"text": "%s"}}}""".formatted(text);
+        return new SiteManifest("ferry", 1, definition, List.of(), List.of()).toEnvelope();
+    }
+
+    private static Path write(Envelope envelope, String name) throws IOException {
+        byte[] header = new PackageHeader(envelope, new PackageHeader.Contents(List.of(), List.of())).toTar();
+        return Files.write(files.resolve(name), Arrays.copyOf(header, header.length + 2 * TarHeader.BLOCK));
+    }
+
+    @Test
+    @Order(3)
+    void thePackagedCommandChecksValuesWithTheRulesOfTheirModules() throws Exception {
+        Path source = Files.writeString(files.resolve("invalid.yaml"), """
+                name: ferry
+                version: 1
+                settings: {bowline.files: {folder: relative}, bowline.snapshots: {excluded: a/b}}
+                kubernetes: {bundle: missing.tar, controlPlane: 1, parameters: {virtual-ip: banana}}
+                """);
+
+        assertThat(run(5, "", "pack " + source)).contains("folder is not", "excluded is not", "banana");
+    }
+
+    @Test
+    @Order(4)
     void variablesAreEnteredOnceAndASecretIsNotShown() throws Exception {
         Path first = pack(1, "", "");
         run(2, "", "site:apply -y --set token=hunter2 " + first);
@@ -122,7 +170,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(3)
+    @Order(5)
     void aDeployerCannotApplyAPackageThatChangesASetting() throws Exception {
         JsonNode token = leader.rest().post("/tokens", Map.of("name", "ci", "role", "deployer"));
         Rest deployer = new Rest(leader.url(), token.path("token").asString());
@@ -136,7 +184,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(4)
+    @Order(6)
     void anUpdateForAnotherSiteIsRefused() throws Exception {
         Agent other = site.start(TestAgents.agent("gamma")).awaitReady();
         Site.await(
@@ -157,7 +205,7 @@ class SiteSlowIT {
 
     /** Runs before the update, because a module that stops just after an update causes a rollback. */
     @Test
-    @Order(5)
+    @Order(7)
     void theOperationIsUnavailableAndNotUnknownWhileItsModuleIsStopped() throws Exception {
         String id = leader.rest().get("/site/apply").at("/last/operation").asString();
         String path = "/operations/" + id;
@@ -189,7 +237,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     void theOperationAndItsCommandContinueAfterAnUpdateOfTheAgent() throws Exception {
         AgentCopy next = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT_AGENT), NEXT_AGENT);
         Path second = pack(2, "releases: [" + site.releases().agent(next, NEXT_AGENT, 2) + "]", "");
@@ -203,14 +251,33 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(7)
+    @Order(9)
+    void anOlderAgentIsSkippedAndAPlugInIsInstalledWithItsSetting() throws Exception {
+        // A higher sequence number leaves only the version to show that it is older, as on newly installed hosts.
+        AgentCopy old = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-80.0.0"), "80.0.0");
+        Path plugin = site.releases().plugin("hello", PluginSlowIT.JAR);
+        String more = """
+                  com.example.hello: {greeting: 007}
+                releases: [%s, %s]
+                """.formatted(site.releases().agent(old, "80.0.0", 3), plugin);
+
+        assertThat(apply(0, pack(3, more, ""))).contains("80.0.0 is skipped");
+
+        assertThat(site.versionMismatch("org.bowline.api", NEXT_AGENT)).isEmpty();
+        assertThat(site.agent("beta").rest().get("/config/com.example.hello").toString())
+                .contains("\"007\"");
+    }
+
+    @Test
+    @Order(10)
     void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
         JsonNode schema =
                 new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");
 
         Map<String, Set<String>> actual = new TreeMap<>();
         for (JsonNode setting : leader.rest().get("/config").path("items")) {
-            if (setting.path("scope").asString().equals("site")) {
+            if (setting.path("scope").asString().equals("site")
+                    && setting.path("pid").asString().startsWith("bowline.")) {
                 actual.put(
                         setting.path("pid").asString(),
                         new TreeSet<>(setting.path("fields").findValuesAsString("id")));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.bowline.itests.Agent;
 import org.bowline.itests.ClusterCalls;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The host that applies the example site package is killed, or loses its power, during each step. */
+/** The host that applies two versions of the example site package is killed, or loses its power, during each step. */
 class SiteKillLongIT extends ApplicationScenario {
     private static final String SECRET = "a password that was typed";
     private static final Duration LIMIT = Duration.ofMinutes(15);
@@ -28,18 +29,28 @@ class SiteKillLongIT extends ApplicationScenario {
     @BeforeAll
     void startTheOperation() throws Exception {
         Releases releases = new Releases(TestAgents.home(), TestAgents.fresh("site-kill"));
-        site = TestAgents.kubernetesSite(3, agent -> releases.trust(agent.base()), ExampleSite::trustPublisher);
+        site = TestAgents.kubernetesSite(4, agent -> releases.trust(agent.base()), ExampleSite::trustPublisher);
         example = new ExampleSite(site);
         example.edit(
                 "version: 1",
                 "version: 1\nreleases: [" + example.link(releases.next("bowline-time", "0.1.1", 2)) + "]");
+        example.edit(bundleName(Inputs.VERSION), example.link(Inputs.bundle(Inputs.PREVIOUS_VERSION)));
+        example.edit("workers: all", "workers: 0");
         example.edit("variables:", "variables:\n  password: {type: secret}");
         example.edit("title: Welcome", "database: {password: '${password}'}\n      title: Welcome");
         shell(0, "content:add " + example.pack("ferry-1.site.tar"));
         Map<String, String> variables = example.prepareVariables();
         variables.put("password", SECRET);
+        start("ferry:1", variables);
+    }
+
+    private static String bundleName(String version) throws IOException {
+        return Inputs.bundle(version).getFileName().toString();
+    }
+
+    private void start(String source, Map<String, String> variables) throws IOException {
         site.awaitSynced();
-        Map<String, ?> request = Map.of("source", "ferry:1", "variables", variables);
+        Map<String, ?> request = Map.of("source", source, "variables", variables);
         eventually(() -> assertThat(dryRun("POST", "/site/apply", request)).isEmpty());
         rest().post("/site/apply?accept=unsigned", request);
         operation = rest().get("/site/apply").at("/last/operation").asString();
@@ -133,17 +144,69 @@ class SiteKillLongIT extends ApplicationScenario {
         awaitStep("Schedule backups");
         killAndRestart(edge(1));
 
-        Site.await("the operation has ended", LIMIT, () -> readOperation().hasNonNull("ended"));
-        awaitOperation(operation, "completed");
+        awaitEnd("completed");
         site.fetchKubeconfig();
         awaitHealthy(3);
         assertThat(site.helm("get", "values", "guestbook", "--namespace=guestbook"))
                 .contains(SECRET);
-        eventually(() -> assertThat(example.overHttps("guestbook")).contains("Welcome aboard aurora"));
-        eventually(() -> assertThat(example.overHttps("logbook")).contains("Log"));
-        assertThat(guestbook("an entry")).contains("an entry");
+        eventually(() -> assertThat(guestbook("an entry")).contains("an entry"));
         assertThat(shell(0, "site:apply ferry:1 --dry-run")).contains("already matches");
         eventually(() -> assertThat(filesWithTheSecret(edge(1))).isEmpty());
         assertThat(Files.readString(example.receipt())).doesNotContain(SECRET);
+    }
+
+    private void awaitEnd(String status) throws Exception {
+        Site.await("the operation has ended", LIMIT, () -> readOperation().hasNonNull("ended"));
+        awaitOperation(operation, status);
+    }
+
+    @Test
+    @Order(6)
+    void aSecondPackageChangesASettingAndTheClusterThoughEachStepIsInterrupted() throws Exception {
+        example.edit("version: 1", "version: 2");
+        example.edit("settings:", "settings:\n  bowline.banner: {text: Second}");
+        example.edit(bundleName(Inputs.PREVIOUS_VERSION), bundleName(Inputs.VERSION));
+        example.edit("workers: 0", "workers: 1");
+        example.edit("parameters:", "parameters:\n    kubelet-flags: --max-pods=99");
+        String text = Files.readString(example.file());
+        example.edit(text.substring(text.indexOf("  - name: logbook"), text.indexOf("backup:")), "");
+        shell(0, "content:add " + example.pack("ferry-2.site.tar", "--have=" + example.receipt()));
+        start("ferry:2", Map.of());
+
+        killAndRestart(edge(1)); // the setting's step is too short to wait for
+        for (String step : List.of("Upgrade", "Change the parameters", "Add")) {
+            killAndRestart(awaitStep(step));
+        }
+
+        awaitEnd("completed");
+        awaitHealthy(4);
+        awaitVersion(Inputs.VERSION);
+        assertThat(rest().get("/config/bowline.banner").toString()).contains("Second");
+        assertThat(kubectl("get node edge-4 -o jsonpath={.status.capacity.pods}"))
+                .isEqualTo("99");
+        // Only the newer bundle has Traefik.
+        eventually(() -> assertThat(example.overHttps("guestbook")).contains("Welcome aboard aurora"));
+        eventually(() -> assertThat(example.overHttps("logbook"))
+                .as("not in the second file")
+                .contains("Log"));
+        eventually(() -> assertThat(guestbook("")).contains("an entry"));
+    }
+
+    @Test
+    @Order(7)
+    void theLastCheckIsInterruptedAndCompletesOnceTheBackupDiskIsThere() throws Exception {
+        String directory = ExampleSite.DISK + "/second";
+        start("ferry:2", Map.of("backupDisk", directory));
+        eventually(() -> assertThat(readOperation().toString()).contains("separately mounted"));
+        shell(0, "op:cancel -y " + operation);
+        Site.await("the operation has ended", LIMIT, () -> readOperation().hasNonNull("ended"));
+        assertThat(rest().get("/site/apply").at("/last/result").asString()).isEqualTo("failed");
+
+        start("ferry:2", Map.of());
+        killAndRestart(awaitStep("Check the whole site"));
+        site.on(edge(1), "mkdir " + directory);
+
+        awaitEnd("completed");
+        assertThat(site.on(edge(1), "ls " + directory)).contains(".tar.gz.age");
     }
 }
