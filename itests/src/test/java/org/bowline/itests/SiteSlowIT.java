@@ -252,24 +252,27 @@ class SiteSlowIT {
 
     @Test
     @Order(9)
-    void anOlderAgentIsSkippedAndAPlugInIsInstalledWithItsSetting() throws Exception {
+    void aDowngradeOfTheAgentNeedsConsent() throws Exception {
         // A higher sequence number leaves only the version to show that it is older, as on newly installed hosts.
         AgentCopy old = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-80.0.0"), "80.0.0");
+        Path third = pack(3, "releases: [" + site.releases().agent(old, "80.0.0", 3) + "]", "");
+
+        assertThat(apply(5, third)).contains("overwrite", "is 90.0.0, and becomes 80.0.0");
+    }
+
+    @Test
+    @Order(10)
+    void aPlugInIsInstalledTogetherWithItsSetting() throws Exception {
         Path plugin = site.releases().plugin("hello", PluginSlowIT.JAR);
-        String more = """
-                  com.example.hello: {greeting: 007}
-                releases: [%s, %s]
-                """.formatted(site.releases().agent(old, "80.0.0", 3), plugin);
 
-        assertThat(apply(0, pack(3, more, ""))).contains("80.0.0 is skipped");
+        apply(0, pack(4, "  com.example.hello: {greeting: 007}\nreleases: [" + plugin + "]", ""));
 
-        assertThat(site.versionMismatch("org.bowline.api", NEXT_AGENT)).isEmpty();
         assertThat(site.agent("beta").rest().get("/config/com.example.hello").toString())
                 .contains("\"007\"");
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
         JsonNode schema =
                 new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");

@@ -91,7 +91,6 @@ final class FakeUpdates implements Updates {
                 version,
                 2,
                 true,
-                false,
                 signedBy,
                 signedBy.map(name -> List.of(KEY)).orElse(List.of()),
                 List.of(part(version)),

@@ -48,7 +48,6 @@ public final class FakeUpdates implements Updates {
                 version,
                 2,
                 true,
-                false,
                 refused.isEmpty() ? Optional.of("acme") : Optional.empty(),
                 List.of(KEY),
                 List.of(
@@ -71,7 +70,6 @@ public final class FakeUpdates implements Updates {
                 "",
                 0,
                 true,
-                false,
                 Optional.empty(),
                 List.of(),
                 List.of(),

@@ -123,13 +123,10 @@ public final class InstalledSite {
                 running.add(release);
             }
         }
-        running.sort(Comparator.comparing(
-                        (ReleaseView release) -> !release.name().equals("bowline"))
-                // A release must come before the one that has replaced some of its modules.
-                .thenComparing(release ->
-                        release.parts().stream().allMatch(part -> part.now().equals(Optional.of(part.version()))))
-                .thenComparing(ReleaseView::name)
-                .thenComparingLong(ReleaseView::sequence));
+        running.sort(
+                Comparator.comparing((ReleaseView release) -> !release.name().equals("bowline"))
+                        .thenComparing(ReleaseView::name)
+                        .thenComparingLong(ReleaseView::sequence));
         return running;
     }
 

@@ -107,7 +107,6 @@ record UpdateViews(
                 manifest.map(ReleaseManifest::version).orElse(""),
                 manifest.map(ReleaseManifest::sequence).orElse(0L),
                 manifest.map(ReleaseManifest::wayBack).orElse(true),
-                manifest.map(ReleaseManifest::older).orElse(false),
                 release.signers().stream().map(Publishers.Publisher::name).findFirst(),
                 release.keys(),
                 manifest.map(known -> FeatureSets.parts(known, agent, features)).orElse(List.of()),

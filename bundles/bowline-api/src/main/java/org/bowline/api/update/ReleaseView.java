@@ -14,7 +14,6 @@ import org.bowline.api.content.Digest;
  * @param sequence a number that increases with each release in the line
  * @param wayBack whether a rollback is possible; false if the previous version cannot read the data that this one
  *     writes
- * @param allowsDowngrade whether its publisher has allowed installing it over a later release
  * @param signedBy the trusted publisher whose signature is valid; empty if there is none
  * @param keys the ids of the keys that the release claims to be signed with
  * @param parts the features in the release
@@ -26,7 +25,6 @@ public record ReleaseView(
         String version,
         long sequence,
         boolean wayBack,
-        boolean allowsDowngrade,
         Optional<String> signedBy,
         List<String> keys,
         List<Part> parts,

@@ -2,11 +2,15 @@ package org.bowline.site.targets;
 
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
@@ -16,11 +20,15 @@ import org.bowline.api.plan.Plan;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
+import org.bowline.api.update.UpdatesView;
 import org.bowline.base.application.SiteManifest;
 import org.bowline.spi.rest.Role;
 
 /** A release of Bowline, of some of its modules, or of a plug-in. */
 record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Target {
+    private static final String AGENT = "bowline-agent"; // the part of a release that replaces the whole agent
+    private static final Pattern NUMBERS = Pattern.compile("\\d{1,9}(\\.\\d{1,9}){0,2}");
+
     @Override
     public String id() {
         return "release/" + release.digest();
@@ -33,15 +41,18 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
 
     @Override
     public Comparison compare() throws IOException {
-        Comparison comparison = compare(view());
+        Comparison comparison = compare(view(), updates.view().hosts());
         return comparison.differs()
                 ? comparison.withLastFailure(
                         ownRollout().flatMap(RolloutView::reason).orElse(""))
                 : comparison;
     }
 
-    /** The site can be ahead because of its first installation, or because of a release with another name. */
-    static Comparison compare(ReleaseView view) {
+    /**
+     * Reports a downgrade as a local change. Sequence numbers do not prevent one if hosts were installed with a later
+     * agent, or if a release with another name has replaced a module.
+     */
+    static Comparison compare(ReleaseView view, List<UpdatesView.HostState> hosts) {
         String title = view.name() + " " + view.version();
         Map<String, String> desired = Map.of(Comparison.VERSION, title);
         boolean installed = !view.parts().isEmpty()
@@ -55,21 +66,33 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
         boolean older = view.refused()
                 .filter(reason -> reason.is(Refusal.RELEASE_OLDER))
                 .isPresent();
-        boolean mustNotDowngrade =
-                older || (!view.allowsDowngrade() && !view.parts().isEmpty());
-        if (mustNotDowngrade && view.parts().stream().allMatch(ReleaseTarget::isReached)) {
+        if (older && view.parts().stream().allMatch(ReleaseTarget::isReached)) { // a later one may have rolled back
             return Comparison.of(Map.of(), Map.of(), false)
                     .withRemarks(List.of(title + " is skipped, because the site runs a later release"));
         }
-        Map<String, String> laterVersions = new TreeMap<>();
+        Map<String, String> later = new TreeMap<>();
         Map<String, String> wanted = new TreeMap<>(desired);
         for (ReleaseView.Part part : view.parts()) {
-            if (mustNotDowngrade && isReached(part) && !part.now().equals(Optional.of(part.version()))) {
-                laterVersions.put(part.feature(), part.now().orElseThrow());
+            laterVersion(part, hosts).ifPresent(version -> {
+                later.put(part.feature(), version);
                 wanted.put(part.feature(), part.version());
-            }
+            });
         }
-        return Comparison.of(laterVersions, wanted, true);
+        return Comparison.of(later, wanted, true);
+    }
+
+    private static Optional<String> laterVersion(ReleaseView.Part part, List<UpdatesView.HostState> hosts) {
+        Stream<String> agents =
+                part.feature().equals(AGENT) ? hosts.stream().map(UpdatesView.HostState::product) : Stream.empty();
+        return Stream.concat(part.now().stream(), agents)
+                .filter(now -> numbersOf(now).compareTo(numbersOf(part.version())) > 0)
+                .max(Comparator.comparing(ReleaseTarget::numbersOf));
+    }
+
+    /** Drops the qualifier, with which 1.2.3.rc1 would be later than 1.2.3. */
+    private static Version numbersOf(String version) {
+        Matcher numbers = NUMBERS.matcher(version);
+        return Version.parse(numbers.lookingAt() ? numbers.group() : "0");
     }
 
     private static boolean isReached(ReleaseView.Part part) {

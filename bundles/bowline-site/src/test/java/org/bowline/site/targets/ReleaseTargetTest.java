@@ -3,11 +3,14 @@ package org.bowline.site.targets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.bowline.api.content.Digest;
 import org.bowline.api.update.ReleaseView;
 import org.bowline.api.update.UpdateImpact;
+import org.bowline.api.update.UpdatesView;
 import org.bowline.site.plan.Baseline;
+import org.bowline.testkit.FakeClusters;
 import org.junit.jupiter.api.Test;
 
 class ReleaseTargetTest {
@@ -15,46 +18,40 @@ class ReleaseTargetTest {
         return new ReleaseView.Part(feature, version, Optional.empty(), Optional.of(now), UpdateImpact.HOT);
     }
 
-    private static Comparison compare(boolean allowsDowngrade, ReleaseView.Part... parts) {
-        return ReleaseTarget.compare(new ReleaseView(
+    private static List<String> localChanges(String otherAgent, ReleaseView.Part... parts) {
+        var other = new UpdatesView.HostState(
+                FakeClusters.ALPHA, "alpha", otherAgent, Map.of(), Optional.empty(), Optional.empty());
+        ReleaseView release = new ReleaseView(
                 new Digest(Digest.PREFIX + "0".repeat(64)),
                 "suite",
                 "1.0.0",
                 1,
                 true,
-                allowsDowngrade,
                 Optional.of("acme"),
                 List.of(),
                 List.of(parts),
-                Optional.empty()));
-    }
-
-    @Test
-    void aReleaseIsSkippedIfTheSiteIsAheadWithoutHavingRolledItOut() {
-        Comparison comparison = compare(false, part("x", "1.10.0", "1.9.0"), part("y", "1.0.0", "1.0.0"));
-
-        assertThat(comparison.differs()).isFalse();
-        assertThat(comparison.remarks()).singleElement().asString().contains("skipped");
-    }
-
-    @Test
-    void aReleaseThatWasBuiltAsADowngradeIsRolledOut() {
-        Comparison comparison = compare(true, part("x", "1.1.0", "1.0.0"));
-
+                Optional.empty());
+        Comparison comparison = ReleaseTarget.compare(release, List.of(other));
         assertThat(comparison.differs()).isTrue();
-        assertThat(Baseline.NONE.localChanges(comparison)).isEmpty();
+        return Baseline.NONE.localChanges(comparison);
     }
 
     @Test
     void aLaterModuleThatTheReleaseWouldReplaceIsALocalChange() {
-        Comparison comparison = compare(false, part("x", "1.1.0", "1.0.0"), part("y", "0.9.0", "1.0.0"));
-
-        assertThat(comparison.differs()).isTrue();
-        assertThat(Baseline.NONE.localChanges(comparison)).containsExactly("x is 1.1.0, and becomes 1.0.0");
+        assertThat(localChanges("2.0.0", part("x", "1.10.0", "1.9.0"), part("y", "0.9.0", "1.0.0")))
+                .containsExactly("x is 1.10.0, and becomes 1.9.0");
     }
 
     @Test
-    void aReleaseWhoseContentsAreUnknownIsNotSkipped() {
-        assertThat(compare(false).differs()).isTrue();
+    void aLaterAgentOnAnyHostIsALocalChange() {
+        ReleaseView.Part agent = part("bowline-agent", "0.1.0", "0.1.1");
+
+        assertThat(localChanges("0.1.2", agent)).containsExactly("bowline-agent is 0.1.2, and becomes 0.1.1");
+        assertThat(localChanges("", agent)).isEmpty();
+    }
+
+    @Test
+    void aReleaseCandidateIsReplacedWithoutConsent() {
+        assertThat(localChanges("0.1.0", part("x", "1.2.3.rc1", "1.2.3"))).isEmpty();
     }
 }
