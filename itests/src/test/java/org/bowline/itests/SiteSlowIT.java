@@ -145,6 +145,17 @@ class SiteSlowIT {
 
     @Test
     @Order(4)
+    void releasesThatWouldReplaceEachOtherAreNotPacked() throws Exception {
+        List<Path> releases = List.of(
+                site.releases().plugin("suite", PluginSlowIT.JAR),
+                site.releases().plugin("hotfix", PluginSlowIT.JAR));
+        Path source = Files.writeString(files.resolve("invalid.yaml"), FILE.formatted(1) + "releases: " + releases);
+
+        assertThat(run(5, "", "pack " + source)).contains("suite and hotfix both contain");
+    }
+
+    @Test
+    @Order(5)
     void variablesAreEnteredOnceAndASecretIsNotShown() throws Exception {
         Path first = pack(1, "", "");
         run(2, "", "site:apply -y --set token=hunter2 " + first);
@@ -170,7 +181,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aDeployerCannotApplyAPackageThatChangesASetting() throws Exception {
         JsonNode token = leader.rest().post("/tokens", Map.of("name", "ci", "role", "deployer"));
         Rest deployer = new Rest(leader.url(), token.path("token").asString());
@@ -184,7 +195,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void anUpdateForAnotherSiteIsRefused() throws Exception {
         Agent other = site.start(TestAgents.agent("gamma")).awaitReady();
         Site.await(
@@ -205,7 +216,7 @@ class SiteSlowIT {
 
     /** Runs before the update, because a module that stops just after an update causes a rollback. */
     @Test
-    @Order(7)
+    @Order(8)
     void theOperationIsUnavailableAndNotUnknownWhileItsModuleIsStopped() throws Exception {
         String id = leader.rest().get("/site/apply").at("/last/operation").asString();
         String path = "/operations/" + id;
@@ -237,7 +248,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void theOperationAndItsCommandContinueAfterAnUpdateOfTheAgent() throws Exception {
         AgentCopy next = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-" + NEXT_AGENT), NEXT_AGENT);
         Path second = pack(2, "releases: [" + site.releases().agent(next, NEXT_AGENT, 2) + "]", "");
@@ -251,7 +262,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void aDowngradeOfTheAgentNeedsConsent() throws Exception {
         // A higher sequence number leaves only the version to show that it is older, as on newly installed hosts.
         AgentCopy old = AgentCopy.of(TestAgents.home(), files.resolve("bowline-agent-80.0.0"), "80.0.0");
@@ -261,7 +272,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void aPlugInIsInstalledTogetherWithItsSetting() throws Exception {
         Path plugin = site.releases().plugin("hello", PluginSlowIT.JAR);
 
@@ -272,7 +283,7 @@ class SiteSlowIT {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
         JsonNode schema =
                 new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");

@@ -20,6 +20,7 @@ import org.bowline.base.application.Requirement;
 import org.bowline.base.application.SiteManifest;
 import org.bowline.base.kubernetes.KubernetesManifest;
 import org.bowline.base.release.Envelope;
+import org.bowline.base.release.ReleaseManifest;
 import org.bowline.base.trust.CodeKind;
 import org.bowline.cli.CliException;
 import org.bowline.cli.release.ArchiveFile;
@@ -176,13 +177,15 @@ final class PackSite {
     /** Returns a copy of the site file in which digests replace the paths. */
     private JsonNode addParts(SiteDefinition example, SiteParts parts, Workspace workspace) throws IOException {
         ObjectNode definition = file.json().deepCopy().asObject();
+        Map<String, String> owners = new HashMap<>();
         for (int i = 0; i < example.releases().size(); i++) {
             int index = i;
             ArrayNode releases = definition.withArrayProperty("releases");
             file.check(
                     "/releases/" + i,
                     () -> releases.set(
-                            index, parts.add(release(releases.get(index))).value()));
+                            index,
+                            parts.add(release(releases.get(index), owners)).value()));
         }
         if (definition.path("kubernetes") instanceof ObjectNode section) {
             file.check(
@@ -215,12 +218,23 @@ final class PackSite {
         return options.line.input(file.resolve(path.asString("")).toString());
     }
 
-    private Path release(JsonNode path) throws IOException {
+    /** @param owners the name of the earlier release that has each feature; this release's features are added */
+    private Path release(JsonNode path, Map<String, String> owners) throws IOException {
         ReleaseFile release = ReleaseFile.open(input(path));
         release.verify();
         if (release.envelope().keys().isEmpty()) {
             throw CliException.preconditionFailed(
                     release.path() + " is not signed, so every site would refuse it", "Sign it with bowline sign");
+        }
+        String name = release.manifest().name();
+        for (ReleaseManifest.Feature feature : release.manifest().features()) {
+            String owner = owners.computeIfAbsent(feature.name(), unowned -> name);
+            if (!owner.equals(name)) { // only releases with the same name have an order
+                throw CliException.preconditionFailed(
+                        "the releases %s and %s both contain %s, so they would replace each other"
+                                .formatted(owner, name, feature.name()),
+                        "Build one release with the versions that the site should run");
+            }
         }
         return release.path();
     }
