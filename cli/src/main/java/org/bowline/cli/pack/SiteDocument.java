@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
@@ -38,7 +38,6 @@ import tools.jackson.databind.JsonNode;
 final class SiteDocument {
     private static final int MAX_SIZE = 512 << 10; // bytes; the site reads the envelope into memory
     private static final String BARE_KEY = "a key has no value; if a value contains a comma, put it in quotes";
-    private static final Pattern CHART_VALUE = Pattern.compile("/applications/\\d+/values/");
 
     private final Path path;
     private final Places places;
@@ -71,18 +70,25 @@ final class SiteDocument {
         String text = readText(path);
         places = new Places(text);
         json = parse(path, text, places);
-        places.scalars.forEach(this::keepSpelling);
     }
 
     /**
-     * YAML reads 0640 as 416, 1.10 as 1.1 and no as false, but settings and variables are texts. An application's
-     * values are read as Helm would read them.
+     * Turns numbers and booleans back into what was written, because YAML reads 0640 as 416, 1.10 as 1.1 and no as
+     * false.
+     *
+     * @param isText tests the JSON pointer of a value
      */
+    void keepSpelling(Predicate<String> isText) {
+        places.scalars.forEach((pointer, written) -> {
+            if (isText.test(pointer)) {
+                keepSpelling(pointer, written);
+            }
+        });
+    }
+
     private void keepSpelling(String pointer, String written) {
         JsonNode value = json.at(pointer);
-        boolean converted =
-                (value.isNumber() || value.isBoolean()) && !value.asString("").equals(written);
-        if (converted && !CHART_VALUE.matcher(pointer).lookingAt()) {
+        if ((value.isNumber() || value.isBoolean()) && !value.asString("").equals(written)) {
             JsonPointer last = JsonPointer.compile(pointer).last();
             JsonNode parent = json.at(parent(pointer));
             if (parent.isArray()) {

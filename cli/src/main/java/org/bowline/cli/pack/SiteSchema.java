@@ -41,6 +41,19 @@ final class SiteSchema {
         return setting.isMissingNode() ? Optional.empty() : Optional.of(type.equals("#/$defs/secret"));
     }
 
+    /** Returns whether a value of a site file is a text, or an item in a list of texts. */
+    boolean isText(JsonNode file, String pointer) {
+        String[] keys = pointer.split("/", -1);
+        if (pointer.matches("/variables/[^/]+/(default|example)")) {
+            return !file.at("/variables/" + keys[2] + "/type").asString("").matches("number|boolean");
+        }
+        if (pointer.matches("/settings/(?!bowline\\.).*")) { // only the site knows the types of a plug-in's fields
+            return file.at(pointer).isNumber();
+        }
+        String field = pointer.replaceFirst("/\\d+$", "").replace("/", "/properties/");
+        return tree.at(field).path("$ref").asString("").startsWith("#/$defs/text");
+    }
+
     /** Returns all violations. Their messages never quote a value. */
     List<SiteFileException> validate(JsonNode file) {
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()

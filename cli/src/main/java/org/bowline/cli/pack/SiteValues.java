@@ -50,7 +50,8 @@ final class SiteValues {
 
     /** A setting also accepts a number or a boolean from a variable of the type text. */
     private static JsonNode withType(String pointer, String text) {
-        boolean isField = pointer.matches("/(settings/[^/]+|backup|kubernetes/parameters)/[^/]+");
+        boolean isField = pointer.matches(
+                "/(settings/[^/]+|backup|kubernetes/parameters)/[^/]+|/applications/\\d+/timeoutSeconds");
         if (isField && text.matches("0|-?[1-9]\\d{0,17}")) {
             return LongNode.valueOf(Long.parseLong(text));
         }

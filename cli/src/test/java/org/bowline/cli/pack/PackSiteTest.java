@@ -94,6 +94,29 @@ class PackSiteTest {
         assertThat(packedDefinition()).contains("\"1.10\"", "\"0640\"", "[\"no\",\"007\",7,");
     }
 
+    @Test
+    void aBooleanOrANumberCanBeWrittenInAnyWayThatYamlAllows() throws IOException {
+        assertThat(pack("""
+                        variables: {dns: {type: boolean, default: False}}
+                        settings:
+                          bowline.ingress: {enabled: yes, dns: '${dns}'}
+                          bowline.transfer: {mibPerSecond: 0x10}
+                          com.example.hello: {loud: on}
+                        """, "")).as("%s", log).isZero();
+
+        assertThat(packedDefinition()).contains("\"enabled\":true", "\"mibPerSecond\":16", "\"loud\":true");
+    }
+
+    @Test
+    void aTimeoutCanComeFromAVariableWithoutAType() throws IOException {
+        pack("""
+                variables: {timeout: {default: 600}}
+                applications: [{name: shop, package: missing.tar, timeoutSeconds: '${timeout}'}]
+                """, "");
+
+        assertThat(log.toString(UTF_8)).contains("missing.tar").doesNotContain("timeoutSeconds");
+    }
+
     private String packedDefinition() throws IOException {
         return SiteManifest.of(new PackageFile(directory.resolve("site.tar")).describe(new PrintStream(log)))
                 .definition();
