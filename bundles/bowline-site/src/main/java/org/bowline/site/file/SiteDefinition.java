@@ -22,10 +22,10 @@ public record SiteDefinition(
     /** The PID of the setting that the section {@code backup} changes. */
     public static final String BACKUP = "bowline.backup";
 
-    /** Returns the name of the host that writes scheduled backups, if the file names one and keeps them enabled. */
+    /** Returns the name of the host that writes scheduled backups, if the file schedules any. */
     public Optional<String> backupHost() {
         return backup.map(SharedSetting::values)
-                .filter(fields -> !List.of().equals(fields.get("directory")))
+                .filter(fields -> !fields.getOrDefault("directory", List.of()).isEmpty())
                 .flatMap(fields ->
                         fields.getOrDefault("host", List.of()).stream().findFirst());
     }
