@@ -37,6 +37,7 @@ import org.bowline.applications.model.VersionChoices;
 import org.bowline.applications.plan.Planned;
 import org.bowline.applications.plan.Planner;
 import org.bowline.applications.plan.UpgradeAdvice;
+import org.bowline.applications.privilege.Privilege;
 import org.bowline.applications.privilege.PrivilegeScan;
 import org.bowline.applications.state.Application;
 import org.bowline.applications.state.ApplicationOperations;
@@ -249,7 +250,8 @@ public final class Applications {
     boolean isPrivileged(ReleaseState state) throws IOException {
         Optional<Releases.Stored> current = state.current();
         return current.isPresent()
-                && !PrivilegeScan.of(current.get(), releases, kubernetes.api()).isEmpty();
+                && PrivilegeScan.of(current.get(), releases, kubernetes.api()).stream()
+                        .anyMatch(privilege -> privilege.type() != Privilege.Type.UNKNOWN);
     }
 
     /** Returns the packages that an installed application can change to. */
