@@ -31,6 +31,9 @@ final class BackupSummary {
             String detail = "Waiting for the first backup to " + schedule.destination();
             return new AreaSummary(Area.BACKUPS, State.BUSY, figure, "Scheduled", detail);
         }
+        if (schedule.problem().equals(LastBackup.DISK_FOUND)) {
+            return new AreaSummary(Area.BACKUPS, State.BUSY, figure, "Scheduled", schedule.problem());
+        }
         if (schedule.problem().isEmpty()) {
             return new AreaSummary(Area.BACKUPS, State.OK, figure, "Scheduled", "To " + schedule.destination());
         }

@@ -23,6 +23,8 @@ record LastBackup(
         @Nullable Instant verified,
         String gaps,
         String failure) {
+    static final String DISK_FOUND = "The backup disk has been found, but the site backup has not been written yet";
+
     LastBackup by(HostId host) {
         return new LastBackup(destination, host, time, file, verified, gaps, failure);
     }
@@ -31,8 +33,9 @@ record LastBackup(
         return new LastBackup("", null, time, file, verified, "", "");
     }
 
-    LastBackup withoutFailure() {
-        return new LastBackup(destination, writer, time, file, verified, gaps, "");
+    /** Returns the record while the backup is written to a disk that was missing. It stays a problem until then. */
+    LastBackup withDiskFound() {
+        return new LastBackup(destination, writer, time, file, verified, gaps, DISK_FOUND);
     }
 
     /** Returns the record after a failed attempt. */

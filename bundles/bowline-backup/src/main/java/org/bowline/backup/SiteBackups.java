@@ -356,7 +356,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             if (!isOnOtherDisk(directory)) {
                 return;
             }
-            last = last.withoutFailure();
+            last = last.withDiskFound();
             group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, last)));
         }
         backoff.recordFailure();

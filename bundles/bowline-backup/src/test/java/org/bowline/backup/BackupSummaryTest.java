@@ -46,6 +46,12 @@ class BackupSummaryTest {
     }
 
     @Test
+    void aDiskThatHasReturnedIsNotGreenUntilItHasABackup() {
+        assertThat(summary("a:/usb", hoursAgo(25), LastBackup.DISK_FOUND, NEVER).state())
+                .isEqualTo(State.BUSY);
+    }
+
+    @Test
     void aScheduleWithoutItsFirstBackupIsNeitherGreenNorAWarning() {
         assertThat(summary("a:/usb", NEVER, "", NEVER).state()).isEqualTo(State.BUSY);
     }

@@ -88,7 +88,7 @@ record BackupTarget(SettingTarget setting, SiteStatusSource status) implements T
         return setting.pairing().hosts().stream()
                 .filter(host -> writer.contains(host.name()) && !Targets.isReachable(host))
                 .findFirst()
-                .map(host -> host.name() + " cannot write the first backup, because it is unreachable");
+                .map(host -> host.name() + " cannot write the backup, because it is unreachable");
     }
 
     private Optional<AreaSummary> summary() {
