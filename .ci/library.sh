@@ -21,7 +21,7 @@ essential=(
 # The Debian packages that both gates need.
 packages=(
     faketime openssh-client ca-certificates openssl curl procps                    # packaged agents
-    conntrack iproute2 iptables nftables util-linux e2fsprogs mount                # simulated hosts and disks
+    conntrack iproute2 iptables netbase nftables util-linux e2fsprogs mount        # simulated hosts and disks
     etcd-server etcd-client containerd runc containernetworking-plugins catatonit  # Kubernetes bundles
     busybox-static postgresql skopeo docker-registry age                           # applications and backups
     chromium-headless-shell fonts-dejavu-core                                      # the Local UI

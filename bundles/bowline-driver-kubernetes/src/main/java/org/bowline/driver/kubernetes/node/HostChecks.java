@@ -61,6 +61,10 @@ public final class HostChecks {
             "kubernetes-program-missing",
             "A required program is missing",
             "Install the packages iproute2, nftables, mount, util-linux, mawk, diffutils and findutils.");
+    private static final RefusalType PROTOCOLS = type(
+            "kubernetes-protocols-missing",
+            "The host lacks the names of the network protocols",
+            "Install the package netbase, which provides /etc/protocols.");
     private static final RefusalType ETCD_USER = type(
             "kubernetes-etcd-user", "The user etcd cannot be created", "Create a system user named etcd on the host.");
     private static final RefusalType RESOURCES = type(
@@ -188,6 +192,7 @@ public final class HostChecks {
                     PROGRAM,
                     "The program %s is not installed".formatted(program));
         }
+        require(namesProtocols(read("/etc/protocols")), PROTOCOLS, "/etc/protocols does not list tcp and udp");
         String release = System.getProperty("os.version");
         String[] version = release.split("\\D+");
         require(
@@ -237,6 +242,15 @@ public final class HostChecks {
                     .ifPresent(problem -> require(
                             false, Refusal.PORT_TAKEN, "Port %d cannot be opened: %s".formatted(port, problem)));
         }
+    }
+
+    /**
+     * Without these names, nft lists a protocol by its number. kube-proxy then mistakes the entries of the working
+     * Services for leftovers, and deletes them whenever it restarts or retries a sync.
+     */
+    static boolean namesProtocols(String protocols) {
+        return Stream.of("tcp", "udp")
+                .allMatch(name -> protocols.lines().anyMatch(line -> line.matches("\\s*" + name + "\\s+\\d+.*")));
     }
 
     /** Returns why a user that does not exist cannot be created. */

@@ -52,6 +52,15 @@ class HostChecksTest {
                 .endsWith("is not writable");
     }
 
+    @Test
+    void kubeProxyNeedsTheNamesOfTcpAndUdp() {
+        assertThat(HostChecks.namesProtocols("ip\t0\tIP\ntcp\t6\tTCP\t# transmission control\nudp 17 UDP"))
+                .isTrue();
+        assertThat(HostChecks.namesProtocols("tcp 6 TCP\n# udp 17 UDP\nudplite 136"))
+                .isFalse();
+        assertThat(HostChecks.namesProtocols("")).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"amd64", "arm64"})
     void onlyABundleForAnotherArchitectureIsRefusedAndNothingIsUnpacked(String architecture, @TempDir Path data)
