@@ -115,14 +115,12 @@ class SiteSlowIT {
         assertThat(apply(5, write(edited, "edited.tar"))).contains("does not match");
 
         assertThat(leader.rest().get("/config/bowline.banner").toString()).doesNotContain("Forged");
-        run(0, "", "content:remove -y signed.tar");
-        run(0, "", "content:remove -y edited.tar");
     }
 
     private static Envelope withBanner(String text) throws IOException {
         String definition = """
-                {"name": "ferry", "version": 1, "settings": {"bowline.banner": {"text": "%s"}}}""".formatted(text);
-        return new SiteManifest("ferry", 1, definition, List.of(), List.of()).toEnvelope();
+                {"name": "banner", "version": 1, "settings": {"bowline.banner": {"text": "%s"}}}""".formatted(text);
+        return new SiteManifest("banner", 1, definition, List.of(), List.of()).toEnvelope();
     }
 
     private static Path write(Envelope envelope, String name) throws IOException {
