@@ -146,7 +146,7 @@ class SiteKillLongIT extends ApplicationScenario {
 
         awaitEnd("completed");
         site.fetchKubeconfig();
-        awaitHealthy(3);
+        site.awaitSettled(); // but not healthy, because the older bundle has no Traefik for the Ingresses
         assertThat(site.helm("get", "values", "guestbook", "--namespace=guestbook"))
                 .contains(SECRET);
         eventually(() -> assertThat(guestbook("an entry")).contains("an entry"));
@@ -184,7 +184,6 @@ class SiteKillLongIT extends ApplicationScenario {
         assertThat(rest().get("/config/bowline.banner").toString()).contains("Second");
         assertThat(kubectl("get node edge-4 -o jsonpath={.status.capacity.pods}"))
                 .isEqualTo("99");
-        // Only the newer bundle has Traefik.
         eventually(() -> assertThat(example.overHttps("guestbook")).contains("Welcome aboard aurora"));
         eventually(() -> assertThat(example.overHttps("logbook"))
                 .as("not in the second file")
