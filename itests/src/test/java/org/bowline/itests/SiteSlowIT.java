@@ -271,25 +271,13 @@ class SiteSlowIT {
 
     @Test
     @Order(11)
-    void aPlugInIsInstalledTogetherWithItsSetting() throws Exception {
-        Path plugin = site.releases().plugin("hello", PluginSlowIT.JAR);
-
-        apply(0, pack(4, "  com.example.hello: {greeting: 007}\nreleases: [" + plugin + "]", ""));
-
-        assertThat(site.agent("beta").rest().get("/config/com.example.hello").toString())
-                .contains("\"007\"");
-    }
-
-    @Test
-    @Order(12)
     void theSchemaHasTheFieldsOfEverySharedSetting() throws Exception {
         JsonNode schema =
                 new ObjectMapper().readTree(run(0, "", "pack --site-schema")).path("properties");
 
         Map<String, Set<String>> actual = new TreeMap<>();
         for (JsonNode setting : leader.rest().get("/config").path("items")) {
-            if (setting.path("scope").asString().equals("site")
-                    && setting.path("pid").asString().startsWith("bowline.")) {
+            if (setting.path("scope").asString().equals("site")) {
                 actual.put(
                         setting.path("pid").asString(),
                         new TreeSet<>(setting.path("fields").findValuesAsString("id")));
@@ -302,6 +290,17 @@ class SiteSlowIT {
             }
         });
         assertThat(described).isEqualTo(actual);
+    }
+
+    @Test
+    @Order(12)
+    void aPlugInIsInstalledTogetherWithItsSetting() throws Exception {
+        Path plugin = site.releases().plugin("hello", PluginSlowIT.JAR);
+
+        apply(0, pack(4, "  com.example.hello: {greeting: 007}\nreleases: [" + plugin + "]", ""));
+
+        assertThat(site.agent("beta").rest().get("/config/com.example.hello").toString())
+                .contains("\"007\"");
     }
 
     private static Set<String> fields(JsonNode setting) {
