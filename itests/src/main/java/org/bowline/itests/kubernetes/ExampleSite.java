@@ -42,6 +42,11 @@ public final class ExampleSite {
         }
     }
 
+    /** Returns the name by which the site file refers to a Kubernetes bundle. */
+    public static String bundleName(String version) throws IOException {
+        return Inputs.bundle(version).getFileName().toString();
+    }
+
     /** The site file. */
     public Path file() {
         return directory.resolve("site.yaml");

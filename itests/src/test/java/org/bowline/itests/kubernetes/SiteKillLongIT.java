@@ -34,7 +34,7 @@ class SiteKillLongIT extends ApplicationScenario {
         example.edit(
                 "version: 1",
                 "version: 1\nreleases: [" + example.link(releases.next("bowline-time", "0.1.1", 2)) + "]");
-        example.edit(bundleName(Inputs.VERSION), example.link(Inputs.bundle(Inputs.PREVIOUS_VERSION)));
+        example.edit(ExampleSite.bundleName(Inputs.VERSION), example.link(Inputs.bundle(Inputs.PREVIOUS_VERSION)));
         example.edit("workers: all", "workers: 0");
         example.edit("variables:", "variables:\n  password: {type: secret}");
         example.edit("title: Welcome", "database: {password: '${password}'}\n      title: Welcome");
@@ -42,10 +42,6 @@ class SiteKillLongIT extends ApplicationScenario {
         Map<String, String> variables = example.prepareVariables();
         variables.put("password", SECRET);
         start("ferry:1", variables);
-    }
-
-    private static String bundleName(String version) throws IOException {
-        return Inputs.bundle(version).getFileName().toString();
     }
 
     private void start(String source, Map<String, String> variables) throws IOException {
@@ -144,7 +140,8 @@ class SiteKillLongIT extends ApplicationScenario {
         awaitStep("Schedule backups");
         killAndRestart(edge(1));
 
-        awaitEnd("completed");
+        awaitEnd();
+        awaitOperation(operation, "completed");
         site.fetchKubeconfig();
         site.awaitSettled(); // but not healthy, because the older bundle has no Traefik for the Ingresses
         assertThat(site.helm("get", "values", "guestbook", "--namespace=guestbook"))
@@ -155,9 +152,8 @@ class SiteKillLongIT extends ApplicationScenario {
         assertThat(Files.readString(example.receipt())).doesNotContain(SECRET);
     }
 
-    private void awaitEnd(String status) throws Exception {
+    private void awaitEnd() throws IOException {
         Site.await("the operation has ended", LIMIT, () -> readOperation().hasNonNull("ended"));
-        awaitOperation(operation, status);
     }
 
     @Test
@@ -165,7 +161,7 @@ class SiteKillLongIT extends ApplicationScenario {
     void aSecondPackageChangesASettingAndTheClusterThoughEachStepIsInterrupted() throws Exception {
         example.edit("version: 1", "version: 2");
         example.edit("settings:", "settings:\n  bowline.banner: {text: Second}");
-        example.edit(bundleName(Inputs.PREVIOUS_VERSION), bundleName(Inputs.VERSION));
+        example.edit(ExampleSite.bundleName(Inputs.PREVIOUS_VERSION), ExampleSite.bundleName(Inputs.VERSION));
         example.edit("workers: 0", "workers: 1");
         example.edit("parameters:", "parameters:\n    kubelet-flags: --max-pods=99");
         String text = Files.readString(example.file());
@@ -178,7 +174,8 @@ class SiteKillLongIT extends ApplicationScenario {
             killAndRestart(awaitStep(step));
         }
 
-        awaitEnd("completed");
+        awaitEnd();
+        awaitOperation(operation, "completed");
         awaitHealthy(4);
         awaitVersion(Inputs.VERSION);
         assertThat(rest().get("/config/bowline.banner").toString()).contains("Second");
@@ -198,14 +195,15 @@ class SiteKillLongIT extends ApplicationScenario {
         start("ferry:2", Map.of("backupDisk", directory));
         eventually(() -> assertThat(readOperation().toString()).contains("separately mounted"));
         shell(0, "op:cancel -y " + operation);
-        Site.await("the operation has ended", LIMIT, () -> readOperation().hasNonNull("ended"));
+        awaitEnd();
         assertThat(rest().get("/site/apply").at("/last/result").asString()).isEqualTo("failed");
 
         start("ferry:2", Map.of());
         killAndRestart(awaitStep("Check the whole site"));
         site.on(edge(1), "mkdir " + directory);
 
-        awaitEnd("completed");
+        awaitEnd();
+        awaitOperation(operation, "completed");
         assertThat(site.on(edge(1), "ls " + directory)).contains(".tar.gz.age");
     }
 }

@@ -45,12 +45,8 @@ class SitePackageLongIT extends ApplicationScenario {
         site.beforeFirstStart(ExampleSite::trustPublisher);
         site.startLinked(3, "");
         example = new ExampleSite(site);
-        example.edit(bundleName(Inputs.VERSION), example.link(Inputs.bundle(Inputs.PREVIOUS_VERSION)));
+        example.edit(ExampleSite.bundleName(Inputs.VERSION), example.link(Inputs.bundle(Inputs.PREVIOUS_VERSION)));
         variables = example.prepareVariables();
-    }
-
-    private static String bundleName(String version) throws IOException {
-        return Inputs.bundle(version).getFileName().toString();
     }
 
     private String apply(int exitCode, Object file, String options) throws Exception {
@@ -169,7 +165,7 @@ class SitePackageLongIT extends ApplicationScenario {
                 "(head -c 1024 $0 | sed 's/\"%s\"/\"1.35.0\"/'; tail -c +1025 $0) >$1".formatted(Inputs.VERSION),
                 Inputs.bundle(Inputs.VERSION).toString(),
                 later.toString());
-        example.edit(bundleName(Inputs.PREVIOUS_VERSION), "later.tar");
+        example.edit(ExampleSite.bundleName(Inputs.PREVIOUS_VERSION), "later.tar");
         String pack = "pack %s --helm=%s --have=%s -o %s.site"
                 .formatted(example.file(), Inputs.program("helm"), example.receipt(), later);
         assertThat(shell(REFUSED, pack)).contains("only to the next minor version");
@@ -185,7 +181,7 @@ class SitePackageLongIT extends ApplicationScenario {
     void aSecondFileUpgradesAModuleKubernetesAndAnApplicationUnderLoad() throws Exception {
         String module = example.link(releases.next("bowline-applications", "0.1.2", 3));
         example.edit("version: 1", "version: 2\nreleases: [" + module + "]");
-        example.edit(bundleName(Inputs.PREVIOUS_VERSION), bundleName(Inputs.VERSION));
+        example.edit(ExampleSite.bundleName(Inputs.PREVIOUS_VERSION), ExampleSite.bundleName(Inputs.VERSION));
         example.edit("guestbook-1.0.0.tar", example.link(Inputs.application("guestbook-1.1.0.tar")));
         Path second = example.pack("ferry-2.tar", "--have=" + example.receipt());
         shell(0, "content:add " + second);
