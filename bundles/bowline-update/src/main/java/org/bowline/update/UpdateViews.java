@@ -38,7 +38,7 @@ record UpdateViews(
     UpdatesView all(List<VerifiedRelease> known, Publishers publishers) {
         ReleaseSlice.Snapshot now = slice.snapshot();
         Map<String, String> desired = new TreeMap<>();
-        now.desiredReleases().agent().ifPresent(version -> desired.put(FeatureSets.AGENT, version));
+        now.desiredReleases().agent().ifPresent(version -> desired.put(ReleaseManifest.AGENT_FEATURE, version));
         desiredParts(now).forEach(part -> desired.put(part.feature(), part.version()));
         return new UpdatesView(
                 desired,

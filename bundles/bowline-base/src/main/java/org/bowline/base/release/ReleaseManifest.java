@@ -55,6 +55,8 @@ public record ReleaseManifest(
     public static final String REPOSITORY = "repository/";
     /** The path prefix of a complete agent. */
     public static final String AGENT_PREFIX = "home/";
+    /** The name that a complete agent has where it is listed among features. */
+    public static final String AGENT_FEATURE = "bowline-agent";
     /** The script that the launcher runs to start an agent. */
     public static final String START = "bin/bowline-jvm";
 

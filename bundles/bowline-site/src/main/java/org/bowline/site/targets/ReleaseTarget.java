@@ -22,11 +22,11 @@ import org.bowline.api.update.RolloutView;
 import org.bowline.api.update.Updates;
 import org.bowline.api.update.UpdatesView;
 import org.bowline.base.application.SiteManifest;
+import org.bowline.base.release.ReleaseManifest;
 import org.bowline.spi.rest.Role;
 
 /** A release of Bowline, of some of its modules, or of a plug-in. */
 record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Target {
-    private static final String AGENT = "bowline-agent"; // the part of a release that replaces the whole agent
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,9}(\\.\\d{1,9}){0,2}");
 
     @Override
@@ -41,10 +41,12 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
 
     @Override
     public Comparison compare() throws IOException {
-        Comparison comparison = compare(view(), updates.view().hosts());
+        updates.plan(release.digest()); // a host verifies a release when it first needs it, and after each restart
+        UpdatesView site = updates.view();
+        Comparison comparison = compare(verifiedIn(site), site.hosts());
         return comparison.differs()
                 ? comparison.withLastFailure(
-                        ownRollout().flatMap(RolloutView::reason).orElse(""))
+                        ownRollout(site).flatMap(RolloutView::reason).orElse(""))
                 : comparison;
     }
 
@@ -82,8 +84,9 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
     }
 
     private static Optional<String> laterVersion(ReleaseView.Part part, List<UpdatesView.HostState> hosts) {
-        Stream<String> agents =
-                part.feature().equals(AGENT) ? hosts.stream().map(UpdatesView.HostState::product) : Stream.empty();
+        Stream<String> agents = part.feature().equals(ReleaseManifest.AGENT_FEATURE)
+                ? hosts.stream().map(UpdatesView.HostState::product)
+                : Stream.empty();
         return Stream.concat(part.now().stream(), agents)
                 .filter(now -> numbersOf(now).compareTo(numbersOf(part.version())) > 0)
                 .max(Comparator.comparing(ReleaseTarget::numbersOf));
@@ -101,10 +104,8 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
                 .isPresent();
     }
 
-    /** A host verifies a release only when it first needs it, and again after each restart. */
-    private ReleaseView view() throws IOException {
-        updates.plan(release.digest());
-        return updates.view().releases().stream()
+    private ReleaseView verifiedIn(UpdatesView site) throws RefusedException {
+        return site.releases().stream()
                 .filter(one -> one.digest().equals(release.digest()))
                 .filter(one -> one.refused()
                         .filter(reason -> reason.is(Refusal.CONTENT_NOT_HERE))
@@ -114,8 +115,8 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
                         () -> new RefusedException(Refusal.CONTENT_NOT_HERE, name() + " has not been verified yet"));
     }
 
-    private Optional<RolloutView> ownRollout() {
-        return updates.view().rollout().filter(rollout -> rollout.release().equals(Optional.of(release.digest())));
+    private Optional<RolloutView> ownRollout(UpdatesView site) {
+        return site.rollout().filter(rollout -> rollout.release().equals(Optional.of(release.digest())));
     }
 
     @Override

@@ -24,9 +24,6 @@ import org.bowline.base.release.ReleaseManifest;
 
 /** Computes the features that a host should have, and how a release changes them. */
 public final class FeatureSets {
-    /** The name that represents the whole agent in plans. */
-    public static final String AGENT = "bowline-agent";
-
     private FeatureSets() {}
 
     /** Returns the version of each feature that a host with the given agent should have, keyed by name. */
@@ -96,7 +93,8 @@ public final class FeatureSets {
 
     /** Returns the plan entry for replacing the whole agent. */
     public static ReleaseView.Part agent(String now, String then) {
-        return new ReleaseView.Part(AGENT, then, Optional.empty(), Optional.of(now), UpdateImpact.COLD);
+        return new ReleaseView.Part(
+                ReleaseManifest.AGENT_FEATURE, then, Optional.empty(), Optional.of(now), UpdateImpact.COLD);
     }
 
     /** Returns the differences between two complete feature sets as plan entries. */
