@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param file the name of that backup
  * @param verified when that backup was read back completely
  * @param problem what is wrong with the schedule; empty if nothing is
+ * @param catchingUp whether the only problem is that a disk has just returned, and its backup is still being written
  * @param manual when the last complete site backup that was written on request began
  * @param attempts the backups that this host is writing or has just written, newest first
  */
@@ -25,5 +26,6 @@ public record BackupStatus(
         String file,
         Optional<Instant> verified,
         String problem,
+        boolean catchingUp,
         Optional<Instant> manual,
         List<BackupAttempt> attempts) {}

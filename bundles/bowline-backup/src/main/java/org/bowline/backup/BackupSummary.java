@@ -31,7 +31,7 @@ final class BackupSummary {
             String detail = "Waiting for the first backup to " + schedule.destination();
             return new AreaSummary(Area.BACKUPS, State.BUSY, figure, "Scheduled", detail);
         }
-        if (schedule.problem().equals(LastBackup.DISK_FOUND)) {
+        if (schedule.catchingUp()) {
             return new AreaSummary(Area.BACKUPS, State.BUSY, figure, "Scheduled", schedule.problem());
         }
         if (schedule.problem().isEmpty()) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when the file's backup began; null before the first one
  * @param gaps what is missing or outdated in the file; empty if it is complete
  * @param failure why a later attempt has failed; otherwise empty
+ * @param diskFound whether the disk that a later attempt has missed is back, and the backup has not been written yet
  */
 record LastBackup(
         String destination,
@@ -22,20 +23,23 @@ record LastBackup(
         String file,
         @Nullable Instant verified,
         String gaps,
-        String failure) {
-    static final String DISK_FOUND = "The backup disk has been found, but the site backup has not been written yet";
+        String failure,
+        boolean diskFound) {
+    static LastBackup none(String destination) {
+        return new LastBackup(destination, null, null, "", null, "", "", false);
+    }
 
     LastBackup by(HostId host) {
-        return new LastBackup(destination, host, time, file, verified, gaps, failure);
+        return new LastBackup(destination, host, time, file, verified, gaps, failure, diskFound);
     }
 
     LastBackup withoutSchedule() {
-        return new LastBackup("", null, time, file, verified, "", "");
+        return new LastBackup("", null, time, file, verified, "", "", false);
     }
 
     /** Returns the record while the backup is written to a disk that was missing. It stays a problem until then. */
     LastBackup withDiskFound() {
-        return new LastBackup(destination, writer, time, file, verified, gaps, DISK_FOUND);
+        return new LastBackup(destination, writer, time, file, verified, gaps, "", true);
     }
 
     /** Returns the record after a failed attempt. */
@@ -46,11 +50,14 @@ record LastBackup(
         String reason = attempt.isPostponedBy(cause)
                 ? ""
                 : "The site backup to %s failed. %s".formatted(destination, BackupAttempts.describe(cause));
-        return new LastBackup(destination, writer, time, file, verified, gaps, reason);
+        return new LastBackup(destination, writer, time, file, verified, gaps, reason, false);
     }
 
     /** Returns what is wrong, or an empty string. */
     String problem() {
+        if (diskFound) {
+            return "The backup disk has been found, but the site backup has not been written yet";
+        }
         return failure.isEmpty() && !gaps.isEmpty() ? "The last site backup is incomplete. " + gaps : failure;
     }
 

@@ -225,7 +225,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 .map(Entry::value)
                 .map(last -> destination.isEmpty() ? last.withoutSchedule() : last)
                 .filter(last -> last.destination().equals(destination))
-                .orElse(new LastBackup(destination, null, null, "", null, "", ""));
+                .orElse(LastBackup.none(destination));
     }
 
     /** Does not block. */
@@ -235,8 +235,8 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         Optional<Instant> time = Optional.ofNullable(last.time());
         String problem = "";
         List<HostId> writers = named(values.host());
-        if (!last.destination().isEmpty()
-                && Collections.disjoint(writers, group.view().voters())) {
+        boolean hasWriter = !Collections.disjoint(writers, group.view().voters());
+        if (!last.destination().isEmpty() && !hasWriter) {
             problem = "Site backups are scheduled on %s, which is not %s. Change the schedule's host"
                     .formatted(values.host(), writers.isEmpty() ? "a host of this site" : "a leader");
         } else if (!last.problem().isEmpty()) {
@@ -253,6 +253,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 last.file(),
                 Optional.ofNullable(last.verified()),
                 problem,
+                hasWriter && last.diskFound(),
                 ManualBackup.lastTime(group),
                 attempts.list());
     }

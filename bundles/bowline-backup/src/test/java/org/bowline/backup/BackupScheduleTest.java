@@ -36,7 +36,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupScheduleTest {
-    private static final LastBackup NEVER = new LastBackup("edge-1:/mnt/usb", null, null, "", null, "", "");
+    private static final LastBackup NEVER = LastBackup.none("edge-1:/mnt/usb");
 
     private final MemorySettings settings = new MemorySettings();
 
@@ -202,7 +202,7 @@ class BackupScheduleTest {
     void aScheduleThatIsTurnedOffStillShowsItsLastBackup() throws IOException {
         set("directory", "");
         Instant time = Instant.now().minus(Duration.ofHours(3));
-        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "", "The disk is full");
+        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "", "The disk is full", false);
         machine.group.commit(Commit.of(
                 Actor.SYSTEM,
                 machine.group.slice("site-backup", LastBackup.class).put("last", last)));

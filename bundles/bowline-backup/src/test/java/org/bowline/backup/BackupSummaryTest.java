@@ -13,12 +13,13 @@ import org.junit.jupiter.api.Test;
 class BackupSummaryTest {
     private static final Instant NOW = Instant.parse("2027-01-03T12:00:00Z");
     private static final Optional<Instant> NEVER = Optional.empty();
+    private static final BackupSchedule SCHEDULE = new BackupSchedule("a", "/usb", 24, 7);
 
     private static AreaSummary summary(
             String destination, Optional<Instant> time, String problem, Optional<Instant> manual) {
-        BackupSchedule schedule = new BackupSchedule("a", "/usb", 24, 7);
         return BackupSummary.of(
-                new BackupStatus(List.of(), schedule, destination, time, "", time, problem, manual, List.of()), NOW);
+                new BackupStatus(List.of(), SCHEDULE, destination, time, "", time, problem, false, manual, List.of()),
+                NOW);
     }
 
     private static Optional<Instant> hoursAgo(int hours) {
@@ -47,8 +48,12 @@ class BackupSummaryTest {
 
     @Test
     void aDiskThatHasReturnedIsNotGreenUntilItHasABackup() {
-        assertThat(summary("a:/usb", hoursAgo(25), LastBackup.DISK_FOUND, NEVER).state())
-                .isEqualTo(State.BUSY);
+        String problem = LastBackup.none("a:/usb").withDiskFound().problem();
+        BackupStatus status = new BackupStatus(
+                List.of(), SCHEDULE, "a:/usb", hoursAgo(25), "", NEVER, problem, true, NEVER, List.of());
+
+        assertThat(problem).isNotEmpty();
+        assertThat(BackupSummary.of(status, NOW).state()).isEqualTo(State.BUSY);
     }
 
     @Test
