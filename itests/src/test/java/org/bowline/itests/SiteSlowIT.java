@@ -303,6 +303,34 @@ class SiteSlowIT {
                 .contains("\"007\"");
     }
 
+    @Test
+    @Order(13)
+    void aHostThatHasBeenRenamedIsAskedForAgain() throws Exception {
+        Path source = Files.writeString(files.resolve("host.yaml"), """
+                name: ferry
+                version: 5
+                variables: {contact: {type: host}}
+                settings: {bowline.banner: {text: 'Log in on ${contact}'}}
+                """);
+        run(0, "", "pack " + source + " -o " + files.resolve("ferry-5.tar"));
+        apply(0, files.resolve("ferry-5.tar") + " --set contact=beta");
+        assertThat(onlyVariable("ferry:5").path("value").asString()).isEqualTo("beta");
+
+        site.agent("beta").rest().change("/config/bowline.host", "*", Map.of("values", Map.of("name", "delta")));
+
+        Site.await(
+                "the variable is required",
+                Site.TIMEOUT,
+                () -> onlyVariable("ferry:5").path("required").asBoolean());
+        assertThat(onlyVariable("ferry:5").path("value").asString()).isEmpty();
+        assertThat(apply(2, "ferry:5")).contains("contact must be the name of a linked host");
+        apply(0, "ferry:5 --set contact=delta");
+    }
+
+    private static JsonNode onlyVariable(String source) throws IOException {
+        return leader.rest().get("/site/packages/" + source + "/variables").at("/items/0");
+    }
+
     private static Set<String> fields(JsonNode setting) {
         return setting.path("properties")
                 .propertyStream()

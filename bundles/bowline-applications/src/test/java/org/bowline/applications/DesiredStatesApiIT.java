@@ -95,6 +95,19 @@ class DesiredStatesApiIT extends ModuleFixture {
     }
 
     @Test
+    void anExportDoesNotGrantPrivilegesThatAreOnlySuspected() throws IOException {
+        content.addPackage("3.0.0", "{apiVersion: v1, kind: ConfigMap, metadata: {name: merged}, data: {<<: {a: b}}}");
+        assertThat(deployments.plan(desired("3.0.0", "{}"), USER).consents())
+                .anyMatch(consent -> consent.name().equals("privileges"));
+
+        deployments.start(desired("3.0.0", "{}"), Approval.accepting("unsigned,privileges"), USER);
+
+        assertThat(finish(steps)).isEmpty();
+        assertThat(deployments.export(shop.name(), shop.namespace()).privileged())
+                .isFalse();
+    }
+
+    @Test
     void valuesThatHelmStoresInAnotherFormDoNotDiffer() throws IOException {
         reach(desired(
                 "1.0.0", "{password: a, ratio: 1.0, half: 0.5, big: 10000000000, none: null, empty: {}, list: []}"));

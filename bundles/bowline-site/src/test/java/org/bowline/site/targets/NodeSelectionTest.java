@@ -24,7 +24,7 @@ class NodeSelectionTest {
     private final List<ClusterView.Node> nodes = new ArrayList<>();
     private Optional<SiteDefinition.SharedSetting> backup = Optional.empty();
 
-    private static HostRow host(String name) {
+    static HostRow host(String name) {
         HostRow.Cell healthy = new HostRow.Cell("healthy", 100, "", "");
         return new HostRow(
                 new TestIdentity().id(),
