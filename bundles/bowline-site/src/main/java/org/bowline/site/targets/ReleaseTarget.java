@@ -2,6 +2,7 @@ package org.bowline.site.targets;
 
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.Reason;
 import org.bowline.api.Refusal;
 import org.bowline.api.RefusedException;
+import org.bowline.api.content.Digest;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
 import org.bowline.api.update.ReleaseView;
@@ -25,8 +27,12 @@ import org.bowline.base.application.SiteManifest;
 import org.bowline.base.release.ReleaseManifest;
 import org.bowline.spi.rest.Role;
 
-/** A release of Bowline, of some of its modules, or of a plug-in. */
-record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Target {
+/**
+ * A release of Bowline, of some of its modules, or of a plug-in.
+ *
+ * @param following the releases that the site file lists after this one
+ */
+record ReleaseTarget(Updates updates, SiteManifest.Part release, List<Digest> following) implements Target {
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,9}(\\.\\d{1,9}){0,2}");
 
     @Override
@@ -42,23 +48,47 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
     @Override
     public Comparison compare() throws IOException {
         updates.plan(release.digest()); // a host verifies a release when it first needs it, and after each restart
+        List<Digest> successors = verifyFollowing();
         UpdatesView site = updates.view();
-        Comparison comparison = compare(verifiedIn(site), site.hosts());
+        List<ReleaseView.Part> replacements = site.releases().stream()
+                .filter(one -> successors.contains(one.digest()))
+                .flatMap(one -> one.parts().stream())
+                .toList();
+        Comparison comparison = compare(verifiedIn(site), replacements, site.hosts());
         return comparison.differs()
                 ? comparison.withLastFailure(
                         ownRollout(site).flatMap(RolloutView::reason).orElse(""))
                 : comparison;
     }
 
+    /** Leaves out a release that is refused for good, which its own step reports. */
+    private List<Digest> verifyFollowing() throws IOException {
+        List<Digest> verified = new ArrayList<>();
+        for (Digest next : following) {
+            try {
+                updates.plan(next);
+                verified.add(next);
+            } catch (RefusedException e) {
+                if (Targets.isTemporary(e.reason())) {
+                    throw e;
+                }
+            }
+        }
+        return verified;
+    }
+
     /**
      * Reports a downgrade as a local change. Sequence numbers do not prevent one if hosts were installed with a later
      * agent, or if a release with another name has replaced a module.
+     *
+     * @param replacements the parts of the following releases. This release must not undo those that are installed
      */
-    static Comparison compare(ReleaseView view, List<UpdatesView.HostState> hosts) {
+    static Comparison compare(
+            ReleaseView view, List<ReleaseView.Part> replacements, List<UpdatesView.HostState> hosts) {
         String title = view.name() + " " + view.version();
         Map<String, String> desired = Map.of(Comparison.VERSION, title);
         boolean installed = !view.parts().isEmpty()
-                && view.parts().stream().allMatch(part -> part.now().equals(Optional.of(part.version())));
+                && view.parts().stream().allMatch(part -> isInstalled(part) || isReplaced(part, replacements));
         if (installed) {
             List<String> remarks = view.refused().filter(reason -> reason.is(Refusal.RELEASE_UNFIT)).stream()
                     .map(reason -> title + " is skipped, because the site runs its versions. " + reason.detail())
@@ -80,7 +110,21 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release) implements Targ
                 wanted.put(part.feature(), part.version());
             });
         }
+        if (!later.isEmpty()) {
+            later.put(Comparison.VERSION, title); // otherwise the release would seem to have been removed
+        }
         return Comparison.of(later, wanted, true);
+    }
+
+    private static boolean isInstalled(ReleaseView.Part part) {
+        return part.now().equals(Optional.of(part.version()));
+    }
+
+    private static boolean isReplaced(ReleaseView.Part part, List<ReleaseView.Part> replacements) {
+        return replacements.stream()
+                .filter(ReleaseTarget::isInstalled)
+                .anyMatch(next ->
+                        next.feature().equals(part.feature()) || next.replaces().equals(Optional.of(part.feature())));
     }
 
     private static Optional<String> laterVersion(ReleaseView.Part part, List<UpdatesView.HostState> hosts) {

@@ -1,5 +1,6 @@
 package org.bowline.site.targets;
 
+import org.bowline.api.content.Digest;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,8 +86,14 @@ public final class Targets {
     public List<Target> of(SiteManifest manifest, SiteDefinition definition, List<JoiningNode> joining)
             throws RefusedException {
         List<Target> targets = new ArrayList<>();
+        List<SiteManifest.Part> releases = new ArrayList<>();
         for (String release : definition.releases()) {
-            targets.add(new ReleaseTarget(updates, part(manifest, release)));
+            releases.add(part(manifest, release));
+        }
+        for (int i = 0; i < releases.size(); i++) {
+            List<Digest> following =
+                    releases.stream().skip(i + 1L).map(SiteManifest.Part::digest).toList();
+            targets.add(new ReleaseTarget(updates, releases.get(i), following));
         }
         definition.settings().forEach(setting -> targets.add(new SettingTarget(settings, pairing, setting)));
         if (definition.kubernetes().isPresent()) {

@@ -18,7 +18,8 @@ class ReleaseTargetTest {
         return new ReleaseView.Part(feature, version, Optional.empty(), Optional.of(now), UpdateImpact.HOT);
     }
 
-    private static List<String> localChanges(String otherAgent, ReleaseView.Part... parts) {
+    private static Comparison compare(
+            String otherAgent, List<ReleaseView.Part> replacements, ReleaseView.Part... parts) {
         var other = new UpdatesView.HostState(
                 FakeClusters.ALPHA, "alpha", otherAgent, Map.of(), Optional.empty(), Optional.empty());
         ReleaseView release = new ReleaseView(
@@ -31,7 +32,11 @@ class ReleaseTargetTest {
                 List.of(),
                 List.of(parts),
                 Optional.empty());
-        Comparison comparison = ReleaseTarget.compare(release, List.of(other));
+        return ReleaseTarget.compare(release, replacements, List.of(other));
+    }
+
+    private static List<String> localChanges(String otherAgent, ReleaseView.Part... parts) {
+        Comparison comparison = compare(otherAgent, List.of(), parts);
         assertThat(comparison.differs()).isTrue();
         return Baseline.NONE.localChanges(comparison);
     }
@@ -40,6 +45,28 @@ class ReleaseTargetTest {
     void aLaterModuleThatTheReleaseWouldReplaceIsALocalChange() {
         assertThat(localChanges("2.0.0", part("x", "1.10.0", "1.9.0"), part("y", "0.9.0", "1.0.0")))
                 .containsExactly("x is 1.10.0, and becomes 1.9.0");
+    }
+
+    @Test
+    void aHotfixOfAnAppliedReleaseIsShownWithItsVersion() {
+        Baseline applied = Baseline.of(compare("", List.of(), part("x", "1.0.0", "1.0.0")));
+
+        assertThat(applied.localChanges(compare("", List.of(), part("x", "1.1.0", "1.0.0"))))
+                .containsExactly("x is 1.1.0, and becomes 1.0.0");
+    }
+
+    @Test
+    void aReleaseDoesNotUndoTheOneThatFollowsItInTheFile() {
+        ReleaseView.Part kept = part("y", "1.0.0", "1.0.0");
+        ReleaseView.Part x = part("x", "1.9.0", "2.0.0");
+        var renamed = new ReleaseView.Part("z", "1.0.0", Optional.of("x"), Optional.of("1.0.0"), UpdateImpact.HOT);
+
+        assertThat(compare("", List.of(part("x", "1.9.0", "1.9.0")), x, kept).differs())
+                .isFalse();
+        assertThat(compare("", List.of(renamed), x, kept).differs()).isFalse();
+        assertThat(compare("", List.of(part("x", "1.9.0", "3.0.0")), x, kept).differs())
+                .as("an intermediate version is not skipped")
+                .isTrue();
     }
 
     @Test
