@@ -22,10 +22,14 @@ public record SiteDefinition(
     /** The PID of the setting that the section {@code backup} changes. */
     public static final String BACKUP = "bowline.backup";
 
-    /** Returns the name of the host that writes scheduled backups, if the file schedules any. */
-    public Optional<String> backupHost() {
+    /**
+     * Returns the name of the host that writes scheduled backups, if the file schedules any.
+     *
+     * @param directory the present value of that field, which stays if the file has none
+     */
+    public Optional<String> backupHost(List<String> directory) {
         return backup.map(SharedSetting::values)
-                .filter(fields -> !fields.getOrDefault("directory", List.of()).isEmpty())
+                .filter(fields -> !fields.getOrDefault("directory", directory).isEmpty())
                 .flatMap(fields ->
                         fields.getOrDefault("host", List.of()).stream().findFirst());
     }

@@ -8,6 +8,7 @@ import org.bowline.api.Actor;
 import org.bowline.api.RefusedException;
 import org.bowline.api.plan.Approval;
 import org.bowline.api.plan.Plan;
+import org.bowline.site.file.SiteDefinition;
 import org.bowline.spi.monitoring.AreaSummary;
 import org.bowline.spi.monitoring.SiteStatusSource;
 import org.bowline.spi.rest.Role;
@@ -84,7 +85,7 @@ record BackupTarget(SettingTarget setting, SiteStatusSource status) implements T
 
     /** The backup module would report that only after half an interval. */
     private Optional<String> unreachableWriter() {
-        List<String> writer = setting.desired().values().getOrDefault("host", List.of());
+        List<String> writer = SettingTarget.valuesOf(setting.settings(), SiteDefinition.BACKUP, "host");
         return setting.pairing().hosts().stream()
                 .filter(host -> writer.contains(host.name()) && !Targets.isReachable(host))
                 .findFirst()

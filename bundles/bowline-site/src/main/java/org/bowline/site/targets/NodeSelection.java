@@ -27,12 +27,18 @@ public record NodeSelection(List<JoiningNode> joining, List<Reason> problems, Li
     /**
      * A pure function. Unless hosts are named, it takes this host first, then the one that writes the backups, and then
      * the other reachable ones by name.
+     *
+     * @param backupDirectory see {@link SiteDefinition#backupHost}
      */
-    static NodeSelection of(SiteDefinition definition, List<HostRow> hosts, List<ClusterView.Node> nodes) {
+    static NodeSelection of(
+            SiteDefinition definition,
+            List<HostRow> hosts,
+            List<ClusterView.Node> nodes,
+            List<String> backupDirectory) {
         NodeSelection selection = new NodeSelection(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Map<HostId, NodeRole> roles = new HashMap<>();
         nodes.forEach(node -> roles.put(node.host(), node.role()));
-        Optional<String> backupHost = definition.backupHost();
+        Optional<String> backupHost = definition.backupHost(backupDirectory);
         List<HostRow> ordered = hosts.stream()
                 .sorted(Comparator.comparing((HostRow host) -> !host.self())
                         .thenComparing(host -> !backupHost.equals(Optional.of(host.name())))

@@ -37,9 +37,18 @@ record SettingTarget(Settings settings, Pairing pairing, SharedSetting desired) 
     }
 
     private Optional<Setting> find() {
+        return find(settings, desired.pid());
+    }
+
+    private static Optional<Setting> find(Settings settings, String pid) {
         return settings.all().stream()
-                .filter(setting -> setting.pid().equals(desired.pid()))
+                .filter(setting -> setting.pid().equals(pid))
                 .findFirst();
+    }
+
+    /** Returns the present values of a field that is not secret; none if its module is not running. */
+    static List<String> valuesOf(Settings settings, String pid, String field) {
+        return find(settings, pid).map(setting -> setting.values().get(field)).orElse(List.of());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.bowline.site.targets;
 
-import org.bowline.api.content.Digest;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.bowline.api.RefusalType;
 import org.bowline.api.RefusedException;
 import org.bowline.api.cluster.ClusterView;
 import org.bowline.api.cluster.Clusters;
+import org.bowline.api.content.Digest;
 import org.bowline.api.pairing.HostRow;
 import org.bowline.api.pairing.Pairing;
 import org.bowline.api.settings.Settings;
@@ -74,7 +74,8 @@ public final class Targets {
     public NodeSelection selectNodes(SiteDefinition definition) {
         List<ClusterView.Node> nodes =
                 clusters.view().cluster().map(ClusterView.Details::nodes).orElse(List.of());
-        return NodeSelection.of(definition, pairing.hosts(), nodes);
+        List<String> backupDirectory = SettingTarget.valuesOf(settings, SiteDefinition.BACKUP, "directory");
+        return NodeSelection.of(definition, pairing.hosts(), nodes, backupDirectory);
     }
 
     /**
@@ -91,8 +92,10 @@ public final class Targets {
             releases.add(part(manifest, release));
         }
         for (int i = 0; i < releases.size(); i++) {
-            List<Digest> following =
-                    releases.stream().skip(i + 1L).map(SiteManifest.Part::digest).toList();
+            List<Digest> following = releases.stream()
+                    .skip(i + 1L)
+                    .map(SiteManifest.Part::digest)
+                    .toList();
             targets.add(new ReleaseTarget(updates, releases.get(i), following));
         }
         definition.settings().forEach(setting -> targets.add(new SettingTarget(settings, pairing, setting)));

@@ -89,7 +89,7 @@ class BackupTargetTest {
 
     @Test
     void theFirstBackupIsAwaitedOnlyWhileItsHostIsReachable() {
-        BackupTarget target = target(CURRENT);
+        BackupTarget target = target(Map.of("publicKeys", List.of("old"))); // the file need not name the host
         assertThat(target.isBusy()).isTrue();
         assertThat(target.problem()).isEmpty();
 

@@ -23,6 +23,7 @@ class NodeSelectionTest {
     private final List<HostRow> hosts = new ArrayList<>(List.of(host("d"), host("c"), host("b"), host("a")));
     private final List<ClusterView.Node> nodes = new ArrayList<>();
     private Optional<SiteDefinition.SharedSetting> backup = Optional.empty();
+    private List<String> backupDirectory = List.of();
 
     static HostRow host(String name) {
         HostRow.Cell healthy = new HostRow.Cell("healthy", 100, "", "");
@@ -49,7 +50,10 @@ class NodeSelectionTest {
     private NodeSelection select(Hosts controlPlane, Hosts workers) {
         var kubernetes = new SiteDefinition.Kubernetes("c", "", controlPlane, workers, Map.of());
         return NodeSelection.of(
-                new SiteDefinition(List.of(), List.of(), Optional.of(kubernetes), List.of(), backup), hosts, nodes);
+                new SiteDefinition(List.of(), List.of(), Optional.of(kubernetes), List.of(), backup),
+                hosts,
+                nodes,
+                backupDirectory);
     }
 
     private void backUpOn(String host, String... directory) {
@@ -91,6 +95,18 @@ class NodeSelectionTest {
 
         backUpOn("c"); // turns the schedule off
         assertThat(select(one, ALL).problems()).isEmpty();
+    }
+
+    @Test
+    void aRunningScheduleCannotMoveToAWorker() {
+        Hosts one = new Hosts(List.of(), 1, false);
+        backup = Optional.of(
+                new SiteDefinition.SharedSetting(SiteDefinition.BACKUP, Map.of("host", List.of("c")), Map.of()));
+        assertThat(select(one, ALL).problems()).isEmpty();
+
+        backupDirectory = List.of("/mnt");
+
+        assertThat(select(one, ALL).problems()).map(Reason::refusal).containsExactly(SiteRefusals.BACKUP_HOST);
     }
 
     @Test
