@@ -3,6 +3,7 @@ package org.bowline.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.bowline.api.identity.HostId;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param time when the file's backup began; null before the first one
  * @param gaps what is missing or outdated in the file; empty if it is complete
  * @param failure why a later attempt has failed; otherwise empty
- * @param diskFound whether the disk that a later attempt has missed is back, and the backup has not been written yet
+ * @param diskFound when the disk that a later attempt had missed was back; null once the next attempt has ended
  */
 record LastBackup(
         String destination,
@@ -24,9 +25,9 @@ record LastBackup(
         @Nullable Instant verified,
         String gaps,
         String failure,
-        boolean diskFound) {
+        @Nullable Instant diskFound) {
     static LastBackup none(String destination) {
-        return new LastBackup(destination, null, null, "", null, "", "", false);
+        return new LastBackup(destination, null, null, "", null, "", "", null);
     }
 
     LastBackup by(HostId host) {
@@ -34,12 +35,12 @@ record LastBackup(
     }
 
     LastBackup withoutSchedule() {
-        return new LastBackup("", null, time, file, verified, "", "", false);
+        return new LastBackup("", null, time, file, verified, "", "", null);
     }
 
     /** Returns the record while the backup is written to a disk that was missing. It stays a problem until then. */
-    LastBackup withDiskFound() {
-        return new LastBackup(destination, writer, time, file, verified, gaps, "", true);
+    LastBackup withDiskFound(Instant now) {
+        return new LastBackup(destination, writer, time, file, verified, gaps, "", now);
     }
 
     /** Returns the record after a failed attempt. */
@@ -50,15 +51,20 @@ record LastBackup(
         String reason = attempt.isPostponedBy(cause)
                 ? ""
                 : "The site backup to %s failed. %s".formatted(destination, BackupAttempts.describe(cause));
-        return new LastBackup(destination, writer, time, file, verified, gaps, reason, false);
+        return new LastBackup(destination, writer, time, file, verified, gaps, reason, null);
     }
 
     /** Returns what is wrong, or an empty string. */
     String problem() {
-        if (diskFound) {
+        if (diskFound != null) {
             return "The backup disk has been found, but the site backup has not been written yet";
         }
         return failure.isEmpty() && !gaps.isEmpty() ? "The last site backup is incomplete. " + gaps : failure;
+    }
+
+    /** Returns whether the backup to a disk that has returned is still in time. It gets as long as a first backup. */
+    boolean isCatchingUp(BackupSchedule schedule, Instant now) {
+        return diskFound != null && !schedule.isOverdue(Optional.empty(), Optional.of(diskFound), now);
     }
 
     boolean isOlderThan(Duration age) {

@@ -41,7 +41,7 @@ final class ScheduledWriter {
         BackupDirectory.Added added = backups.parts.runSiteBackup(() -> writeVerified(scope, directory, values));
         Instant verified = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         String gaps = String.join(" ", added.gaps());
-        return new LastBackup(last.destination(), last.writer(), start, added.name(), verified, gaps, "", false);
+        return new LastBackup(last.destination(), last.writer(), start, added.name(), verified, gaps, "", null);
     }
 
     /** The agent has none of the user's private keys, so it reads the file back with a key that it then discards. */

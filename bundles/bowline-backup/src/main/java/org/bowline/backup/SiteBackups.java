@@ -253,7 +253,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
                 last.file(),
                 Optional.ofNullable(last.verified()),
                 problem,
-                hasWriter && last.diskFound(),
+                hasWriter && last.isCatchingUp(values.schedule(), Instant.now()),
                 ManualBackup.lastTime(group),
                 attempts.list());
     }
@@ -345,7 +345,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
         LastBackup last = last(values);
         boolean due = last.isOlderThan(values.interval());
         Backoff backoff = due ? retry : repeat;
-        boolean needed = due || !last.gaps().isEmpty();
+        boolean needed = due || !last.problem().isEmpty(); // a longer interval must not prolong a problem
         if (!needed || !backoff.isDue()) {
             return;
         }
@@ -357,7 +357,7 @@ public final class SiteBackups implements SiteCheck, MetricSource {
             if (!isOnOtherDisk(directory)) {
                 return;
             }
-            last = last.withDiskFound();
+            last = last.withDiskFound(Instant.now());
             group.commit(Commit.of(Actor.SYSTEM, slice.put(KEY, last)));
         }
         backoff.recordFailure();

@@ -147,20 +147,16 @@ class BackupScheduleTest {
     }
 
     @Test
-    void aBackupIsOverdueHalfAnIntervalAfterItWasDue() {
-        BackupSchedule daily = new BackupSchedule("edge-1", "/mnt/usb", 24, 7);
-        Optional<Instant> start = Optional.of(Instant.EPOCH);
-        Optional<Instant> none = Optional.empty();
+    void anInterruptedAttemptIsRepeatedEvenIfNoBackupIsDueAnyMore() throws IOException {
+        Instant now = Instant.now();
+        LastBackup last = new LastBackup("edge-1:/mnt/usb", machine.identity.id(), now, "site-1", now, "", "", now);
+        machine.group.commit(Commit.of(
+                Actor.SYSTEM,
+                machine.group.slice("site-backup", LastBackup.class).put("last", last)));
 
-        assertThat(daily.isOverdue(none, start, hour(12))).isFalse();
-        assertThat(daily.isOverdue(none, start, hour(13))).isTrue();
-        assertThat(daily.isOverdue(start, none, hour(36))).isFalse();
-        assertThat(daily.isOverdue(start, Optional.of(hour(36)), hour(37))).isTrue();
-        assertThat(daily.isOverdue(none, none, hour(0))).isTrue();
-    }
+        set("intervalHours", "168");
 
-    private static Instant hour(int hours) {
-        return Instant.EPOCH.plus(Duration.ofHours(hours));
+        await().until(() -> site.status().problem().contains("separately mounted"));
     }
 
     @Test
@@ -202,7 +198,7 @@ class BackupScheduleTest {
     void aScheduleThatIsTurnedOffStillShowsItsLastBackup() throws IOException {
         set("directory", "");
         Instant time = Instant.now().minus(Duration.ofHours(3));
-        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "", "The disk is full", false);
+        LastBackup last = new LastBackup("edge-1:/mnt/usb", null, time, "site-1", time, "", "The disk is full", null);
         machine.group.commit(Commit.of(
                 Actor.SYSTEM,
                 machine.group.slice("site-backup", LastBackup.class).put("last", last)));

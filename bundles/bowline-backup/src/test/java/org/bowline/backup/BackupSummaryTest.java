@@ -48,7 +48,7 @@ class BackupSummaryTest {
 
     @Test
     void aDiskThatHasReturnedIsNotGreenUntilItHasABackup() {
-        String problem = LastBackup.none("a:/usb").withDiskFound().problem();
+        String problem = LastBackup.none("a:/usb").withDiskFound(NOW).problem();
         BackupStatus status = new BackupStatus(
                 List.of(), SCHEDULE, "a:/usb", hoursAgo(25), "", NEVER, problem, true, NEVER, List.of());
 
