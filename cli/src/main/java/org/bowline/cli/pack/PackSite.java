@@ -228,16 +228,25 @@ final class PackSite {
                     release.path() + " is not signed, so every site would refuse it", "Sign it with bowline sign");
         }
         String name = release.manifest().name();
-        for (ReleaseManifest.Feature feature : release.manifest().features()) {
-            String owner = owners.computeIfAbsent(feature.name(), unowned -> name);
+        for (String feature : affectedFeatures(release.manifest())) {
+            String owner = owners.computeIfAbsent(feature, unowned -> name);
             if (!owner.equals(name)) { // only releases with the same name have an order
                 throw CliException.preconditionFailed(
                         "the releases %s and %s both contain %s, so they would replace each other"
-                                .formatted(owner, name, feature.name()),
+                                .formatted(owner, name, feature),
                         "Build one release with the versions that the site should run");
             }
         }
         return release.path();
+    }
+
+    private static List<String> affectedFeatures(ReleaseManifest release) {
+        List<String> names = new ArrayList<>();
+        release.features().forEach(feature -> names.add(feature.name()));
+        if (!release.product().isEmpty()) {
+            names.add(ReleaseManifest.AGENT_FEATURE);
+        }
+        return names;
     }
 
     private Path bundle(JsonNode path) throws IOException {
