@@ -251,7 +251,7 @@ public final class Applications {
         Optional<Releases.Stored> current = state.current();
         return current.isPresent()
                 && PrivilegeScan.of(current.get(), releases, kubernetes.api()).stream()
-                        .anyMatch(privilege -> privilege.type() != Privilege.Type.UNKNOWN);
+                        .anyMatch(privilege -> privilege.type() != Privilege.Type.UNCHECKED);
     }
 
     /** Returns the packages that an installed application can change to. */

@@ -95,7 +95,7 @@ class DesiredStatesApiIT extends ModuleFixture {
     }
 
     @Test
-    void anExportDoesNotGrantPrivilegesThatAreOnlySuspected() throws IOException {
+    void aChartThatCanNeverBeCheckedIsExportedAsPrivileged() throws IOException {
         content.addPackage("3.0.0", "{apiVersion: v1, kind: ConfigMap, metadata: {name: merged}, data: {<<: {a: b}}}");
         assertThat(deployments.plan(desired("3.0.0", "{}"), USER).consents())
                 .anyMatch(consent -> consent.name().equals("privileges"));
@@ -104,7 +104,7 @@ class DesiredStatesApiIT extends ModuleFixture {
 
         assertThat(finish(steps)).isEmpty();
         assertThat(deployments.export(shop.name(), shop.namespace()).privileged())
-                .isFalse();
+                .isTrue();
     }
 
     @Test

@@ -264,6 +264,9 @@ class PrivilegesApiIT extends ModuleFixture {
         complete(upgrade(""));
         eventually(() -> assertThat(privileges(rollback(false)))
                 .containsExactly("Kubernetes cannot check the pods of the StatefulSet db"));
+        assertThat(applications.isPrivileged(applications.state(shop)))
+                .as("an export grants nothing because of a check that failed")
+                .isFalse();
 
         complete(rollback(false));
 

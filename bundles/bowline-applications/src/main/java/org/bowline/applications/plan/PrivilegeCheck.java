@@ -49,7 +49,7 @@ final class PrivilegeCheck {
     /** Adds the findings to the plan. Blocks on the API server. */
     Allowance run(List<Privilege> next, Rendered rendered, Redactor redactor) throws IOException {
         Set<String> allowed = installed.stream()
-                .filter(privilege -> privilege.type() != Privilege.Type.UNKNOWN)
+                .filter(privilege -> !privilege.type().isUnknown())
                 .map(Privilege::id)
                 .collect(Collectors.toCollection(HashSet::new));
         List<String> added = new ArrayList<>();

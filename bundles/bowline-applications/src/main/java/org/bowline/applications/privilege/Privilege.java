@@ -18,9 +18,16 @@ public record Privilege(String id, String what, ObjectKey object, Type type) {
     public enum Type {
         /** The object's namespace must allow privileged pods. */
         ABOVE_BASELINE,
-        /** The object could not be checked, so a consent does not carry over to another revision. */
-        UNKNOWN,
-        OTHER
+        /** The API server could not check the object this time. */
+        UNCHECKED,
+        /** Helm may read the object differently, so it can never be checked. */
+        AMBIGUOUS,
+        OTHER;
+
+        /** Returns whether the object may have any privilege. A consent then does not carry over to a revision. */
+        public boolean isUnknown() {
+            return this == UNCHECKED || this == AMBIGUOUS;
+        }
     }
 
     static Privilege of(String what, ObjectKey object, Type type) {
@@ -38,6 +45,6 @@ public record Privilege(String id, String what, ObjectKey object, Type type) {
     /** Returns whether the level baseline is known to be enough for a namespace. */
     public static boolean fitBaseline(List<Privilege> privileges, String namespace) {
         return !exceedBaseline(privileges, namespace)
-                && privileges.stream().noneMatch(one -> one.type() == Type.UNKNOWN);
+                && privileges.stream().noneMatch(one -> one.type().isUnknown());
     }
 }

@@ -95,7 +95,7 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
         if (object.form() == ChartObject.Form.AMBIGUOUS) {
             String what = "The " + name(key)
                     + " may have any privilege, because Helm can read its YAML differently than Bowline";
-            privileges.add(Privilege.of(what, key, Privilege.Type.UNKNOWN));
+            privileges.add(Privilege.of(what, key, Privilege.Type.AMBIGUOUS));
         }
         return privileges;
     }
@@ -127,8 +127,8 @@ public final class PrivilegeScan implements YamlDocuments.Handler<ChartObject> {
         List<Privilege> privileges = new ArrayList<>();
         Optional<List<String>> violations = baseline.violations(template);
         if (violations.isEmpty()) {
-            privileges.add(
-                    Privilege.of("Kubernetes cannot check the pods of the " + name(key), key, Privilege.Type.UNKNOWN));
+            privileges.add(Privilege.of(
+                    "Kubernetes cannot check the pods of the " + name(key), key, Privilege.Type.UNCHECKED));
         }
         for (String violation : violations.orElse(List.of())) {
             privileges.add(
