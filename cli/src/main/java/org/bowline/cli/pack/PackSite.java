@@ -126,7 +126,7 @@ final class PackSite {
 
     /** Checks everything that needs no other tool, and returns the definition with an example for each variable. */
     private SiteDefinition checkFile() throws IOException {
-        file.keepSpelling(pointer -> schema.isText(file.json(), pointer));
+        file.keepSpelling(schema);
         schema.validate(file.json()).forEach(file::report);
         file.requireNoProblems();
         includeValues();

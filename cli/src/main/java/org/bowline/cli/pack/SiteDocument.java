@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bowline.api.DisplayName;
 import org.bowline.api.MemoryBudget;
@@ -74,14 +73,19 @@ final class SiteDocument {
 
     /**
      * Turns numbers and booleans back into what was written, because YAML reads 0640 as 416, 1.10 as 1.1 and no as
-     * false.
-     *
-     * @param isText tests the JSON pointer of a value
+     * false. Reports the values whose meaning is unclear.
      */
-    void keepSpelling(Predicate<String> isText) {
+    void keepSpelling(SiteSchema schema) {
         places.scalars.forEach((pointer, written) -> {
-            if (isText.test(pointer)) {
+            JsonNode value = json.at(pointer);
+            boolean isForHelm = pointer.matches("/applications/\\d+/values/.*");
+            if (schema.isText(json, pointer)) {
                 keepSpelling(pointer, written);
+            } else if (value.isBoolean() && SiteSchema.isOfPlugIn(pointer) && !written.matches("(?i)true|false")) {
+                report(new SiteFileException(pointer, "write true or false, or put a text in quotes"));
+            } else if (value.isNumber() && !isForHelm && written.matches("[-+]?0[\\d_]+")) {
+                report(new SiteFileException(
+                        pointer, "remove the leading zero, with which YAML reads an octal number"));
             }
         });
     }

@@ -47,11 +47,16 @@ final class SiteSchema {
         if (pointer.matches("/variables/[^/]+/(default|example)")) {
             return !file.at("/variables/" + keys[2] + "/type").asString("").matches("number|boolean");
         }
-        if (pointer.matches("/settings/(?!bowline\\.).*")) { // only the site knows the types of a plug-in's fields
+        if (isOfPlugIn(pointer)) {
             return file.at(pointer).isNumber();
         }
         String field = pointer.replaceFirst("/\\d+$", "").replace("/", "/properties/");
         return tree.at(field).path("$ref").asString("").startsWith("#/$defs/text");
+    }
+
+    /** Returns whether a value is in the setting of a plug-in. Only the site knows the types of its fields. */
+    static boolean isOfPlugIn(String pointer) {
+        return pointer.matches("/settings/(?!bowline\\.).*");
     }
 
     /** Returns all violations. Their messages never quote a value. */

@@ -62,6 +62,8 @@ class PackSiteTest {
             line 3: settings.bowline.alerts.command        | settings: {bowline.alerts: {command: mail}}
             line 3: settings.bowline.snapshots.excluded    | settings: {bowline.snapshots: {excluded: a/b}}
             line 3: backup.keep                            | backup: {keep: '${n}'}\\nvariables: {n: {type: number, default: 0}}
+            line 3: backup.keep: remove the leading zero   | backup: {keep: 010}
+            line 3: settings.com.example.x.country: write  | settings: {com.example.x: {country: NO}}
             line 3: backup.publicKeys                      | backup: {publicKeys: '${k}'}\\nvariables: {k: {default: nonsense}}
             line 3: kubernetes.parameters: The virtual IP  | kubernetes: {bundle: b, controlPlane: 1, parameters: {virtual-ip: banana}}
             line 3: kubernetes.parameters: pod-range       | kubernetes: {bundle: b, controlPlane: 1, parameters: {pod-range: x}}
@@ -101,7 +103,7 @@ class PackSiteTest {
                         settings:
                           bowline.ingress: {enabled: yes, dns: '${dns}'}
                           bowline.transfer: {mibPerSecond: 0x10}
-                          com.example.hello: {loud: on}
+                          com.example.hello: {loud: TRUE}
                         """, "")).as("%s", log).isZero();
 
         assertThat(packedDefinition()).contains("\"enabled\":true", "\"mibPerSecond\":16", "\"loud\":true");
