@@ -264,12 +264,25 @@ class PrivilegesApiIT extends ModuleFixture {
         complete(upgrade(""));
         eventually(() -> assertThat(privileges(rollback(false)))
                 .containsExactly("Kubernetes cannot check the pods of the StatefulSet db"));
-        assertThat(applications.isPrivileged(applications.state(shop)))
-                .as("an export grants nothing because of a check that failed")
-                .isFalse();
 
         complete(rollback(false));
 
+        eventually(() -> assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
+                .isEmpty());
+    }
+
+    @Test
+    void aCheckThatHasFailedDoesNotMakeAnApplicationPrivileged() throws IOException {
+        complete(install(""));
+        api.resource(BROKEN_WEBHOOK).create();
+        try {
+            eventually(() -> assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
+                    .isNotEmpty());
+
+            assertThat(applications.isPrivileged(applications.state(shop))).isFalse();
+        } finally {
+            api.resource(BROKEN_WEBHOOK).delete();
+        }
         eventually(() -> assertThat(PrivilegeScan.of(releases.of(shop).get(0), releases, api))
                 .isEmpty());
     }
