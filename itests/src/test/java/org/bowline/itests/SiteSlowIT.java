@@ -1,5 +1,6 @@
 package org.bowline.itests;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -294,10 +295,19 @@ class SiteSlowIT {
 
     @Test
     @Order(12)
-    void aPlugInIsInstalledTogetherWithItsSetting() throws Exception {
+    void aSplitPackageInstallsAPlugInTogetherWithItsSetting() throws Exception {
         Path plugin = site.releases().plugin("hello", PluginSlowIT.JAR);
 
-        apply(0, pack(4, "  com.example.hello: {greeting: 007}\nreleases: [" + plugin + "]", ""));
+        pack(4, "  com.example.hello: {greeting: 007}\nreleases: [" + plugin + "]", " --split 4K");
+        List<Path> parts;
+        try (Stream<Path> all = Files.list(files)) {
+            parts = all.filter(file -> file.toString().contains("ferry-4.tar.part")).sorted().toList();
+        }
+        Path aside = Files.move(parts.getLast(), files.resolve("aside"));
+        assertThat(apply(2, parts.getFirst())).contains(parts.getLast().toString());
+        Files.move(aside, parts.getLast());
+
+        apply(0, parts.stream().map(Path::toString).collect(Collectors.joining(" ")));
 
         assertThat(site.agent("beta").rest().get("/config/com.example.hello").toString())
                 .contains("\"007\"");

@@ -264,10 +264,8 @@ final class PackSite {
     private static void report(PackageHeader header, List<Path> files, PrintStream out) throws IOException {
         out.println("Packed the site " + SiteManifest.of(header.envelope()).title() + ":");
         PackApplication.listFiles(files, header, out);
-        out.println(
-                files.size() == 1
-                        ? "At the site, upload it in the Local UI, or run: bowline site:apply "
-                                + files.get(0).getFileName()
-                        : "At the site, select all parts in the Local UI.");
+        out.printf(
+                "At the site, upload %s in the Local UI, or run: bowline site:apply %s%n",
+                files.size() == 1 ? "it" : "all parts", files.get(0).getFileName());
     }
 }

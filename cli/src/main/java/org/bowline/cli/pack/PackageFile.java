@@ -20,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.ApplicationManifest;
 import org.bowline.base.application.Inventory;
@@ -32,6 +30,7 @@ import org.bowline.base.application.PackageHeader.Blob;
 import org.bowline.base.application.PackageHeader.Form;
 import org.bowline.base.application.PackageReader;
 import org.bowline.base.application.SiteManifest;
+import org.bowline.base.application.SplitPackage;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.io.BulkInputStream;
@@ -47,7 +46,6 @@ import tools.jackson.databind.JsonNode;
  * @param path the package, or any part of a split package
  */
 public record PackageFile(Path path) {
-    private static final Pattern PART = Pattern.compile("(.*)\\.part\\d+of([1-9]\\d{0,5})");
     private static final Set<String> IMAGE_CONFIGS =
             Set.of("application/vnd.oci.image.config.v1+json", "application/vnd.docker.container.image.v1+json");
 
@@ -59,7 +57,7 @@ public record PackageFile(Path path) {
     }
 
     static boolean isSplit(Path file) {
-        return PART.matcher(file.toString()).matches();
+        return SplitPackage.ofPart(file.toString()).isPresent();
     }
 
     /** Prints the package's contents, and returns its envelope. Verifies only the header. */
@@ -150,7 +148,7 @@ public record PackageFile(Path path) {
 
     /** Verifies the package, and writes it to the target file with a signed envelope. */
     public void sign(UnaryOperator<Envelope> signer, Path target) throws IOException {
-        if (PART.matcher(target.toString()).matches()) {
+        if (SplitPackage.ofPart(target.toString()).isPresent()) {
             throw CliException.usage(
                     "A split package cannot be signed in place",
                     "Write one signed file with -o, or use bowline pack with both --key and --split");
@@ -321,26 +319,16 @@ public record PackageFile(Path path) {
         }
     }
 
-    /** Returns the path of one part. Its number has leading zeros, so that a shell sorts the parts correctly. */
-    static Path part(String whole, int number, int count) {
-        String zeros = "0"
-                .repeat(String.valueOf(count).length() - String.valueOf(number).length());
-        return Path.of(whole + ".part" + zeros + number + "of" + count);
-    }
-
     private List<Path> parts() throws CliException {
-        Matcher name = PART.matcher(path.toString());
-        if (!name.matches()) {
+        Optional<SplitPackage> split = SplitPackage.ofPart(path.toString());
+        if (split.isEmpty()) {
             return List.of(path);
         }
-        List<Path> parts = new ArrayList<>();
-        int count = Integer.parseInt(name.group(2));
-        for (int i = 1; i <= count; i++) {
-            Path part = part(name.group(1), i, count);
+        List<Path> parts = split.get().parts().stream().map(Path::of).toList();
+        for (Path part : parts) {
             if (!Files.isRegularFile(part)) {
                 throw CliException.notFound("File not found: " + part, "Put all parts in the same directory");
             }
-            parts.add(part);
         }
         return parts;
     }

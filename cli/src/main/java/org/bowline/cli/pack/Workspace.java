@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.bowline.base.application.SplitPackage;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.io.BulkOutputStream;
 import org.bowline.cli.CliException;
@@ -62,9 +63,10 @@ final class Workspace implements Closeable {
         try (OutputStream out = new BufferedOutputStream(parts, 64 << 10)) {
             content.writeTo(out);
         }
+        List<String> names = new SplitPackage(output.toString(), parts.count).parts();
         List<Path> published = new ArrayList<>();
         for (int i = 1; i <= parts.count; i++) {
-            Path target = parts.count == 1 ? output : PackageFile.part(output.toString(), i, parts.count);
+            Path target = parts.count == 1 ? output : Path.of(names.get(i - 1));
             AtomicFiles.force(part(i));
             AtomicFiles.move(part(i), target);
             published.add(target);

@@ -18,11 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
 import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.PackageHeader.Form;
 import org.bowline.base.application.PackageReader;
+import org.bowline.base.application.SplitPackage;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.ExitCode;
@@ -292,8 +292,6 @@ class PackApplicationTest {
 
     @Test
     void theNamesOfTenOrMorePartsSortInTheirOrder() {
-        assertThat(IntStream.rangeClosed(1, 12).mapToObj(number -> PackageFile.part("app.tar", number, 12)))
-                .isSorted()
-                .startsWith(Path.of("app.tar.part01of12"));
+        assertThat(new SplitPackage("app.tar", 12).parts()).isSorted().startsWith("app.tar.part01of12");
     }
 }

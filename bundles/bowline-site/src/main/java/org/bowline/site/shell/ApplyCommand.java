@@ -1,5 +1,10 @@
 package org.bowline.site.shell;
 
+import java.util.Collections;
+import java.util.ArrayList;
+import java.nio.file.Path;
+import java.io.SequenceInputStream;
+import org.bowline.base.application.SplitPackage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -77,12 +82,12 @@ public final class ApplyCommand extends OperationCommand {
     @Argument(
             name = "package",
             multiValued = true,
-            description = "A file to upload, or an uploaded package as NAME:VERSION or by its id.")
+            description = "A file to upload, any of its parts, or an uploaded package as NAME:VERSION or by its id.")
     List<String> words;
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        SitePackage source = service(SitePackages.class).find(uploadIfFile(out, required(words, "package")));
+        SitePackage source = service(SitePackages.class).find(uploadIfFile(out, required(withoutFurtherParts(words), "package")));
         Map<String, String> entered = enter(out, source);
         return confirmAndRun(
                 out, plan(out, source, entered), "Apply " + source.manifest().title() + "?", approval -> {
@@ -95,20 +100,31 @@ public final class ApplyCommand extends OperationCommand {
                 });
     }
 
+    /** One part stands for all parts of a split package, but a shell's wildcard names each of them. */
+    private static List<String> withoutFurtherParts(List<String> words) {
+        if (words == null || words.isEmpty()) {
+            return List.of();
+        }
+        boolean onePackage = SplitPackage.ofPart(words.getFirst())
+                .filter(split -> split.parts().containsAll(words))
+                .isPresent();
+        return onePackage ? List.of(words.getFirst()) : words;
+    }
+
     /** Returns the id of the uploaded file, or the argument itself if it names a package. */
     private String uploadIfFile(CommandOutput out, String word) throws IOException, UsageException {
         if (word.matches("[a-z0-9-]+:\\w+")) {
             return word;
         }
         OptionalLong sent = sentByClient(word);
+        Optional<SplitPackage> split = SplitPackage.ofPart(word);
         CatalogItem item;
-        try (InputStream in = open(word)) {
-            String name = word.replaceFirst("^@", "").replaceFirst(".*/", "");
-            OptionalLong size = sent.isPresent() ? sent : OptionalLong.of(Files.size(file(word)));
-            out.progress("Uploading %s, %s", name, CommandOutput.size(size.orElseThrow()));
-            item = service(Uploads.class)
-                    .upload(new Uploads.FileMetadata(name, size, Optional.empty()), 0, in, out.actor())
-                    .item();
+        if (split.isPresent()) {
+            item = uploadParts(out, split.get(), sent.isPresent());
+        } else {
+            try (InputStream in = open(word)) {
+                item = upload(out, word, sent.isPresent() ? sent.getAsLong() : Files.size(file(word)), in);
+            }
         }
         if (service(SitePackages.class).list().stream()
                 .noneMatch(row -> row.id().equals(item.digest()))) {
@@ -120,6 +136,41 @@ public final class ApplyCommand extends OperationCommand {
             out.progress("To answer questions about this package, run: bowline site:apply %s", item.digest());
         }
         return item.digest().value();
+    }
+
+    private CatalogItem uploadParts(CommandOutput out, SplitPackage split, boolean onClient)
+            throws IOException, UsageException {
+        if (onClient) { // the client can send only one file
+            String whole = split.whole().replaceFirst("^@", "");
+            throw new UsageException(("The agent cannot read the parts. Run: cat %s.part* | bowline content:add --name %s,"
+                            + " and then give site:apply the package's NAME:VERSION.")
+                    .formatted(whole, Path.of(whole).getFileName()));
+        }
+        long size = 0;
+        List<InputStream> parts = new ArrayList<>();
+        try {
+            for (String part : split.parts()) {
+                if (!Files.isReadable(file(part))) {
+                    throw new UsageException(
+                            "The agent cannot read " + file(part) + ". Put all parts in the same directory.");
+                }
+                parts.add(open(part));
+                size += Files.size(file(part));
+            }
+            return upload(out, split.whole(), size, new SequenceInputStream(Collections.enumeration(parts)));
+        } finally {
+            for (InputStream part : parts) {
+                part.close();
+            }
+        }
+    }
+
+    private CatalogItem upload(CommandOutput out, String path, long size, InputStream in) throws IOException {
+        String name = path.replaceFirst("^@", "").replaceFirst(".*/", "");
+        out.progress("Uploading %s, %s", name, CommandOutput.size(size));
+        return service(Uploads.class)
+                .upload(new Uploads.FileMetadata(name, OptionalLong.of(size), Optional.empty()), 0, in, out.actor())
+                .item();
     }
 
     private Map<String, String> enter(CommandOutput out, SitePackage source) throws IOException, UsageException {
