@@ -334,7 +334,15 @@ class SiteSlowIT {
                 () -> onlyVariable("ferry:5").path("required").asBoolean());
         assertThat(onlyVariable("ferry:5").path("value").asString()).isEmpty();
         assertThat(apply(2, "ferry:5")).contains("contact must be the name of a linked host");
-        apply(0, "ferry:5 --set contact=delta");
+
+        String command = "%s --base %s site:apply --accept unsigned ferry:5"
+                .formatted(leader.home().resolve("bin/bowline"), leader.base());
+        Shell.Outcome terminal =
+                Shell.run(new ProcessBuilder("script", "-qec", command, "/dev/null"), "detla\ndelta\ny\n");
+
+        assertThat(terminal.exitCode()).as("%s", terminal).isZero();
+        assertThat(terminal.output()).contains("but is detla");
+        assertThat(leader.rest().get("/config/bowline.banner").toString()).contains("Log in on delta");
     }
 
     private static JsonNode onlyVariable(String source) throws IOException {

@@ -72,6 +72,16 @@ public final class SitePlanner {
         return fields;
     }
 
+    /** Returns why a value is not valid for a variable. The text never quotes a secret. Does not block. */
+    public Optional<String> problem(SitePackage source, String name, String value) {
+        List<Variable> named = source.template().variables().stream()
+                .filter(variable -> variable.name().equals(name))
+                .toList();
+        List<String> hostNames = targets.hosts().stream().map(HostRow::name).toList();
+        return new Answers(named, Map.of(), Map.of(name, value))
+                .problems(hostNames).stream().findFirst();
+    }
+
     private static Set<String> missingSecrets(List<Target> all) throws IOException {
         Set<String> missing = new TreeSet<>();
         for (Target target : all) {

@@ -1,14 +1,13 @@
 package org.bowline.site.shell;
 
-import java.util.Collections;
-import java.util.ArrayList;
-import java.nio.file.Path;
-import java.io.SequenceInputStream;
-import org.bowline.base.application.SplitPackage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,7 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.plan.Plan;
+import org.bowline.base.application.SplitPackage;
 import org.bowline.base.yaml.YamlException;
 import org.bowline.base.yaml.YamlParser;
 import org.bowline.base.yaml.YamlSection;
@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 })
 public final class ApplyCommand extends OperationCommand {
     private static final Duration SYNC_TIMEOUT = Duration.ofHours(1);
+    private static final int MAX_ATTEMPTS = 3; // for one question
     private static final String RESUME_SECONDS = "86400"; // the longest wait that op:status accepts
 
     @Option(
@@ -87,7 +88,8 @@ public final class ApplyCommand extends OperationCommand {
 
     @Override
     protected int run(CommandOutput out) throws Exception {
-        SitePackage source = service(SitePackages.class).find(uploadIfFile(out, required(withoutFurtherParts(words), "package")));
+        SitePackage source =
+                service(SitePackages.class).find(uploadIfFile(out, required(withoutFurtherParts(words), "package")));
         Map<String, String> entered = enter(out, source);
         return confirmAndRun(
                 out, plan(out, source, entered), "Apply " + source.manifest().title() + "?", approval -> {
@@ -142,9 +144,10 @@ public final class ApplyCommand extends OperationCommand {
             throws IOException, UsageException {
         if (onClient) { // the client can send only one file
             String whole = split.whole().replaceFirst("^@", "");
-            throw new UsageException(("The agent cannot read the parts. Run: cat %s.part* | bowline content:add --name %s,"
-                            + " and then give site:apply the package's NAME:VERSION.")
-                    .formatted(whole, Path.of(whole).getFileName()));
+            throw new UsageException(
+                    ("The agent cannot read the parts. Run: cat %s.part* | bowline content:add --name %s,"
+                                    + " and then give site:apply the package's NAME:VERSION.")
+                            .formatted(whole, Path.of(whole).getFileName()));
         }
         long size = 0;
         List<InputStream> parts = new ArrayList<>();
@@ -189,18 +192,25 @@ public final class ApplyCommand extends OperationCommand {
         }
         for (SitePlanner.Field field : service(SitePlanner.class).form(source)) {
             if (field.required() && !entered.containsKey(field.name())) {
-                String question = field.description().isEmpty()
-                        ? field.name() + ": "
-                        : DisplayName.sanitise(field.description(), 500) + " (" + field.name() + "): ";
-                boolean secret = field.type() == Variable.Type.SECRET;
-                entered.put(
-                        field.name(),
-                        secret
-                                ? out.promptSecret(question)
-                                : out.prompt(question).strip());
+                entered.put(field.name(), ask(out, source, field));
             }
         }
         return entered;
+    }
+
+    /** Asks again after a typing error, so that the other answers are not lost. The plan refuses the last attempt. */
+    private String ask(CommandOutput out, SitePackage source, SitePlanner.Field field) throws IOException {
+        String question = field.description().isEmpty()
+                ? field.name() + ": "
+                : DisplayName.sanitise(field.description(), 500) + " (" + field.name() + "): ";
+        for (int attempt = 1; ; attempt++) {
+            String answer = field.type() == Variable.Type.SECRET ? out.promptSecret(question) : out.prompt(question);
+            Optional<String> problem = service(SitePlanner.class).problem(source, field.name(), answer);
+            if (problem.isEmpty() || attempt == MAX_ATTEMPTS) {
+                return answer;
+            }
+            out.warn(problem.get());
+        }
     }
 
     static Map<String, String> assigned(List<String> assignments, List<Variable> variables) throws UsageException {
