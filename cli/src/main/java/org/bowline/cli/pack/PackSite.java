@@ -162,9 +162,7 @@ final class PackSite {
                     !values.isEmpty() || !file.json().at(pointer).asString("").isEmpty(); // a variable can be empty
             boolean fromSecret = setting.secrets().containsKey(field);
             Optional<Boolean> secret = schema.isSecret(setting.pid(), field);
-            if (!fromSecret && values.stream().anyMatch(Variable::hasPassword)) {
-                file.report(new SiteFileException(pointer, "the site would show the password in this URL"));
-            } else if (isSet && secret.orElse(fromSecret) != fromSecret) {
+            if (isSet && secret.orElse(fromSecret) != fromSecret) {
                 file.report(new SiteFileException(
                         pointer,
                         fromSecret ? "the site would show this value" : "its variable must have the type secret"));

@@ -64,6 +64,8 @@ class PackSiteTest {
             line 3: backup.keep                            | backup: {keep: '${n}'}\\nvariables: {n: {type: number, default: 0}}
             line 3: backup.keep: remove the leading zero   | backup: {keep: 010}
             line 3: settings.com.example.x.country: write  | settings: {com.example.x: {country: NO}}
+            line 3: kubernetes.parameters.virtual-ip: the  | kubernetes: {bundle: b, controlPlane: 1, parameters: {virtual-ip: 'a://u:hunter2@h'}}
+            line 3: variables.n.default: remove the        | variables: {n: {type: number, default: 0640}}\\nbackup: {keep: '${n}'}
             line 3: backup.publicKeys                      | backup: {publicKeys: '${k}'}\\nvariables: {k: {default: nonsense}}
             line 3: kubernetes.parameters: The virtual IP  | kubernetes: {bundle: b, controlPlane: 1, parameters: {virtual-ip: banana}}
             line 3: kubernetes.parameters: pod-range       | kubernetes: {bundle: b, controlPlane: 1, parameters: {pod-range: x}}

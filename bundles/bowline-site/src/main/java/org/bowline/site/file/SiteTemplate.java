@@ -98,8 +98,19 @@ public final class SiteTemplate {
      * @throws SiteFileException if the result is invalid
      */
     public SiteDefinition resolve(Map<String, String> values) {
-        return new DefinitionReader(secretsByPointer)
-                .read(Pointers.mapTexts(body, (pointer, text) -> substitute(text, values)));
+        return new DefinitionReader(secretsByPointer).read(Pointers.mapTexts(body, (pointer, text) -> {
+            JsonNode value = substitute(text, values);
+            requireNoPassword(pointer, text, value.asString(""));
+            return value;
+        }));
+    }
+
+    /** Pack has its own rules for the passwords that an application's values contain literally. */
+    private void requireNoPassword(String pointer, String written, String resolved) {
+        boolean isLiteralValue = pointer.matches("/applications/\\d+/values/.+") && Variable.hasPassword(written);
+        if (Variable.hasPassword(resolved) && !secretsByPointer.containsKey(pointer) && !isLiteralValue) {
+            throw new SiteFileException(pointer, "the site would show the password in this URL");
+        }
     }
 
     /**

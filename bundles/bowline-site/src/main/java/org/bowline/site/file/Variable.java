@@ -101,7 +101,7 @@ public record Variable(
     }
 
     /** Returns whether a text contains a URL with a password. */
-    public static boolean hasPassword(String text) {
+    static boolean hasPassword(String text) {
         return URL_WITH_PASSWORD.matcher(text).find();
     }
 

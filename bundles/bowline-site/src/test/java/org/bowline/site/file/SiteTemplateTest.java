@@ -2,6 +2,7 @@ package org.bowline.site.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.Map;
@@ -66,5 +67,16 @@ class SiteTemplateTest {
                 .isThrownBy(() -> template(file).resolve(Map.of()))
                 .extracting(SiteFileException::pointer)
                 .isEqualTo(pointer);
+    }
+
+    @Test
+    void aVariableCannotCompleteAUrlWithAPassword() {
+        SiteTemplate template = new SiteTemplate(new ObjectMapper().readTree("""
+                {"variables": {"db": {}}, "applications": [{"name": "shop", "values": {"url": "postgres://${db}/shop"}}]}"""));
+
+        assertThat(template.resolve(Map.of("db", "kim@db:5432")).applications()).hasSize(1);
+        assertThatThrownBy(() -> template.resolve(Map.of("db", "kim:hunter2@db")))
+                .isInstanceOf(SiteFileException.class)
+                .hasMessageNotContaining("hunter2");
     }
 }
