@@ -1,6 +1,5 @@
 package org.bowline.itests;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.SiteManifest;
 import org.bowline.base.archive.TarHeader;
@@ -151,6 +151,12 @@ class SiteSlowIT {
         Path source = Files.writeString(files.resolve("invalid.yaml"), FILE.formatted(1) + "releases: " + releases);
 
         assertThat(run(5, "", "pack " + source)).contains("suite and hotfix both contain");
+
+        releases = List.of(
+                site.releases().next("bowline-time", "0.1.5", 6),
+                site.releases().next("bowline-time", "0.1.6", 5));
+        Files.writeString(source, FILE.formatted(1) + "releases: " + releases);
+        assertThat(run(5, "", "pack " + source)).contains("lower sequence number");
     }
 
     @Test
@@ -301,7 +307,9 @@ class SiteSlowIT {
         pack(4, "  com.example.hello: {greeting: 007}\nreleases: [" + plugin + "]", " --split 4K");
         List<Path> parts;
         try (Stream<Path> all = Files.list(files)) {
-            parts = all.filter(file -> file.toString().contains("ferry-4.tar.part")).sorted().toList();
+            parts = all.filter(file -> file.toString().contains("ferry-4.tar.part"))
+                    .sorted()
+                    .toList();
         }
         Path aside = Files.move(parts.getLast(), files.resolve("aside"));
         assertThat(apply(2, parts.getFirst())).contains(parts.getLast().toString());

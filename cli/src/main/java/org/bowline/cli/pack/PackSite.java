@@ -176,7 +176,7 @@ final class PackSite {
     /** Returns a copy of the site file in which digests replace the paths. */
     private JsonNode addParts(SiteDefinition example, SiteParts parts, Workspace workspace) throws IOException {
         ObjectNode definition = file.json().deepCopy().asObject();
-        Map<String, String> owners = new HashMap<>();
+        List<ReleaseManifest> earlier = new ArrayList<>();
         for (int i = 0; i < example.releases().size(); i++) {
             int index = i;
             ArrayNode releases = definition.withArrayProperty("releases");
@@ -184,7 +184,7 @@ final class PackSite {
                     "/releases/" + i,
                     () -> releases.set(
                             index,
-                            parts.add(release(releases.get(index), owners)).value()));
+                            parts.add(release(releases.get(index), earlier)).value()));
         }
         if (definition.path("kubernetes") instanceof ObjectNode section) {
             file.check(
@@ -217,25 +217,38 @@ final class PackSite {
         return options.line.input(file.resolve(path.asString("")).toString());
     }
 
-    /** @param owners the name of the earlier release that has each feature; this release's features are added */
-    private Path release(JsonNode path, Map<String, String> owners) throws IOException {
+    /** @param earlier the releases that the file lists before this one, which is added */
+    private Path release(JsonNode path, List<ReleaseManifest> earlier) throws IOException {
         ReleaseFile release = ReleaseFile.open(input(path));
         release.verify();
         if (release.envelope().keys().isEmpty()) {
             throw CliException.preconditionFailed(
                     release.path() + " is not signed, so every site would refuse it", "Sign it with bowline sign");
         }
-        String name = release.manifest().name();
-        for (String feature : affectedFeatures(release.manifest())) {
-            String owner = owners.computeIfAbsent(feature, unowned -> name);
-            if (!owner.equals(name)) { // only releases with the same name have an order
-                throw CliException.preconditionFailed(
-                        "the releases %s and %s both contain %s, so they would replace each other"
-                                .formatted(owner, name, feature),
-                        "Build one release with the versions that the site should run");
-            }
+        for (ReleaseManifest first : earlier) {
+            requireCanFollow(first, release.manifest());
         }
+        earlier.add(release.manifest());
         return release.path();
+    }
+
+    /** Only releases with the same name have an order. */
+    private static void requireCanFollow(ReleaseManifest first, ReleaseManifest second) throws CliException {
+        boolean sameName = first.name().equals(second.name());
+        if (sameName && second.sequence() < first.sequence() && !second.older()) {
+            throw CliException.preconditionFailed(
+                    "%s has a lower sequence number than %s, so it cannot be rolled out after it"
+                            .formatted(second.title(), first.title()),
+                    "List the releases in the order of their sequence numbers");
+        }
+        List<String> shared = affectedFeatures(first);
+        shared.retainAll(affectedFeatures(second));
+        if (!sameName && !shared.isEmpty()) {
+            throw CliException.preconditionFailed(
+                    "the releases %s and %s both contain %s, so they would replace each other"
+                            .formatted(first.name(), second.name(), shared.getFirst()),
+                    "Build one release with the versions that the site should run");
+        }
     }
 
     private static List<String> affectedFeatures(ReleaseManifest release) {
