@@ -13,7 +13,7 @@ declare -A commands
 # and KillLinkSlowIT, because the group and pairing modules test takeovers and interrupted links in the default build.
 essential=(
     BackupSlowIT StorePowerCutNetnsIT PurgeNetnsIT                # data
-    UnlinkSlowIT ContentCasesSlowIT                               # linking and content
+    UnlinkSlowIT ContentSlowIT ContentCasesSlowIT                 # linking and content
     UpdateSlowIT AgentUpdateSlowIT ModuleReplacementSlowIT        # updates
     HostileSlowIT RouteAttackSlowIT UsersSlowIT IsolationNetnsIT  # security
 )

@@ -311,7 +311,7 @@
           <forkCount>${tests.at.once}</forkCount>
           <!-- Each JVM of the profile netns has a LAN of its own. -->
           <argLine>${tests.jvm.options} ${tests.compilers.crypto} -Dbowline.lan=${surefire.forkNumber}</argLine>
-          <!-- ContentIT takes longest and so begins first. The default order depends on the disk. -->
+          <!-- The default order depends on the disk. -->
           <runOrder>alphabetical</runOrder>
           <includes>
             <include>${tests.run}</include>

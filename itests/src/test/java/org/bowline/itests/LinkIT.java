@@ -23,6 +23,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests linking with three packaged agents, from the first token to the last unlink. The tests run in order. */
@@ -128,6 +129,21 @@ class LinkIT {
 
     @Test
     @Order(6)
+    void aFileReachesEveryLinkedHost(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("notes.txt"), "For all hosts");
+
+        String digest = a.rest().upload(file, "notes.txt").path("digest").asString();
+
+        site.awaitSynced();
+        for (Agent agent : site.agents()) {
+            assertThat(Site.digestOf(agent, digest)).isEqualTo(digest);
+        }
+        a.rest().delete("/content/" + digest);
+        site.awaitSynced();
+    }
+
+    @Test
+    @Order(7)
     void aFollowerRefusesUploadsAndASecondLinkAndItsLeaderCannotStop() throws Exception {
         assertThat(refusal(c, Site.token(a))).isEqualTo("already-follower");
 
@@ -141,7 +157,7 @@ class LinkIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aFollowerUnlinksItselfAndALeaderUnlinksAFollower() throws Exception {
         b.rest().delete("/link");
         Site.awaitHosts(a, 2, row -> true, "beta gone", TIMEOUT);
@@ -154,7 +170,7 @@ class LinkIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void aLeaderWithoutFollowersStopsAndJoinsAnother() throws Exception {
         String dead = Site.token(a);
         a.rest().delete("/leader");
@@ -168,7 +184,7 @@ class LinkIT {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void linkingWorksFromTheShellWithoutATerminal() throws Exception {
         Shell.Outcome hosts = Shell.run(c, "", "host:list", "-o", "json");
         assertThat(hosts.exitCode()).as(hosts.errors()).isZero();
@@ -198,7 +214,7 @@ class LinkIT {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void onlyDocumentedPortsAreOpen() throws Exception {
         for (Agent agent : site.agents()) {
             String registry = agent.rest().get("/registry").path("address").asString();
@@ -212,7 +228,7 @@ class LinkIT {
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void agentsNeverWriteToTheSharedInstallationDirectory() throws Exception {
         assertThat(written(TestAgents.home())).isEqualTo(home);
     }

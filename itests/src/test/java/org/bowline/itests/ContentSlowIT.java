@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
  * tests run in order.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ContentIT {
+class ContentSlowIT {
     private static final Duration TIMEOUT = Site.TIMEOUT;
     private static final String TRANSFER = "/config/bowline.transfer";
 
@@ -118,7 +118,7 @@ class ContentIT {
             groups.add(Site.state(agent).path("group"));
         }
         fetchAtMost("1"); // otherwise beta could finish before it is killed
-        Site.await("the limit applies on all hosts", TIMEOUT, ContentIT::isLimited);
+        Site.await("the limit applies on all hosts", TIMEOUT, ContentSlowIT::isLimited);
 
         c.kill();
         a.rest().upload(random("second.bin", 7 << 20), "second.bin");
