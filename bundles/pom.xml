@@ -16,15 +16,15 @@
 
   <!-- A parallel build starts modules in the order in which they become ready. Those that depend on other features
     therefore come last, and several of them can only be built one after another. Three slow modules are listed just
-    before them, so that both cores stay busy during that time. -->
+    before them, so that both cores stay busy during that time. They must not be dependencies of that chain. -->
   <modules>
     <module>bowline-api</module>
     <module>bowline-base</module>
     <module>bowline-spi</module>
     <module>bowline-kubernetes-client</module>
     <module>bowline-content</module>
+    <module>bowline-update</module>
     <module>bowline-rest</module>
-    <module>bowline-local-ui</module>
     <module>bowline-driver-process</module>
     <module>bowline-registry</module>
     <module>bowline-backup</module>
@@ -38,7 +38,7 @@
     <module>bowline-monitoring</module>
     <module>bowline-power</module>
     <module>bowline-time</module>
-    <module>bowline-update</module>
+    <module>bowline-local-ui</module>
     <module>bowline-cluster</module>
     <module>bowline-group</module>
     <module>bowline-driver-kubernetes</module>
