@@ -167,8 +167,10 @@ class LeaderRediscoveryTest {
         b.group.loseLeader(LOST);
         a.pairing().unlink(b.id(), Approval.ANY, TestAgent.OPERATOR);
         TestAgent c = lan.host("c");
+        a.pairing().stop(); // or it would find that c has not admitted it, and leave concurrently
         a.group.follow(c.group.invitation(c.id())); // only a follower can leave its group
         a.group.leave();
+        a.restart();
 
         Operation rediscovery = b.link(a.lead());
 
