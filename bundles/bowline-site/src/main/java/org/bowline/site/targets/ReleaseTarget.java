@@ -48,21 +48,18 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release, List<Digest> fo
     @Override
     public Comparison compare() throws IOException {
         updates.plan(release.digest()); // a host verifies a release when it first needs it, and after each restart
-        List<Digest> successors = verifyFollowing();
         UpdatesView site = updates.view();
-        List<ReleaseView.Part> replacements = site.releases().stream()
-                .filter(one -> successors.contains(one.digest()))
-                .flatMap(one -> one.parts().stream())
-                .toList();
-        Comparison comparison = compare(verifiedIn(site), replacements, site.hosts());
+        ReleaseView view = verifiedIn(site);
+        boolean isComplete = view.parts().stream().allMatch(ReleaseTarget::isInstalled);
+        Comparison comparison = compare(view, isComplete ? List.of() : followingParts(), site.hosts());
         return comparison.differs()
                 ? comparison.withLastFailure(
                         ownRollout(site).flatMap(RolloutView::reason).orElse(""))
                 : comparison;
     }
 
-    /** Leaves out a release that is refused for good, which its own step reports. */
-    private List<Digest> verifyFollowing() throws IOException {
+    /** Verifies the following releases. Leaves out one that is refused for good, which its own step reports. */
+    private List<ReleaseView.Part> followingParts() throws IOException {
         List<Digest> verified = new ArrayList<>();
         for (Digest next : following) {
             try {
@@ -74,7 +71,10 @@ record ReleaseTarget(Updates updates, SiteManifest.Part release, List<Digest> fo
                 }
             }
         }
-        return verified;
+        return updates.view().releases().stream()
+                .filter(one -> verified.contains(one.digest()))
+                .flatMap(one -> one.parts().stream())
+                .toList();
     }
 
     /**
