@@ -78,7 +78,7 @@ final class SiteDocument {
     void keepSpelling(SiteSchema schema) {
         places.scalars.forEach((pointer, written) -> {
             JsonNode value = json.at(pointer);
-            boolean isForHelm = pointer.matches("/applications/\\d+/values/.*");
+            boolean isForHelm = Pointers.isApplicationValue(pointer);
             if (schema.isText(json, pointer)) {
                 keepSpelling(pointer, written);
             } else if (value.isBoolean() && SiteSchema.isOfPlugIn(pointer) && !written.matches("(?i)true|false")) {

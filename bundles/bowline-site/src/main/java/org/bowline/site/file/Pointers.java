@@ -15,6 +15,11 @@ public final class Pointers {
         return parent + "/" + key.replace("~", "~0").replace("/", "~1");
     }
 
+    /** Whether a pointer into a site file identifies a value that Helm gets. */
+    public static boolean isApplicationValue(String pointer) {
+        return pointer.matches("/applications/\\d+/values/.+");
+    }
+
     /** Converts Helm's notation, such as {@code database.password}, to a pointer. */
     public static String ofPath(String path) {
         return child("", path).replace('.', '/');

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.StringNode;
 public final class SiteTemplate {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$\\{|\\$\\{([^}]{0,100})}");
     private static final Pattern NAME = Pattern.compile("[a-zA-Z]\\w{0,63}");
-    private static final Pattern SECRET_PLACE = Pattern.compile("/applications/\\d+/values/.+|/settings/[^/]+/[^/]+");
+    private static final Pattern SETTING = Pattern.compile("/settings/[^/]+/[^/]+");
 
     private final JsonNode body;
     private final Map<String, Variable> variables = new LinkedHashMap<>();
@@ -63,8 +63,9 @@ public final class SiteTemplate {
                                 .formatted(DisplayName.sanitise(name, 64)));
             }
             if (variable.isSecret()) {
-                if (!text.equals(reference(name))
-                        || !SECRET_PLACE.matcher(pointer).matches()) {
+                boolean acceptsSecret = Pointers.isApplicationValue(pointer)
+                        || SETTING.matcher(pointer).matches();
+                if (!text.equals(reference(name)) || !acceptsSecret) {
                     throw new SiteFileException(
                             pointer,
                             "the secret " + name + " can only be a whole value of an application or a setting");
@@ -107,7 +108,7 @@ public final class SiteTemplate {
 
     /** Pack has its own rules for the passwords that an application's values contain literally. */
     private void requireNoPassword(String pointer, String written, String resolved) {
-        boolean isLiteralValue = pointer.matches("/applications/\\d+/values/.+") && Variable.hasPassword(written);
+        boolean isLiteralValue = Pointers.isApplicationValue(pointer) && Variable.hasPassword(written);
         if (Variable.hasPassword(resolved) && !secretsByPointer.containsKey(pointer) && !isLiteralValue) {
             throw new SiteFileException(pointer, "the site would show the password in this URL");
         }

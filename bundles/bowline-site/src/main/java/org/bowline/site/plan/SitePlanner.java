@@ -62,7 +62,7 @@ public final class SitePlanner {
         Set<String> missingSecrets =
                 missingSecrets(targets.of(source.manifest(), source.resolve(answers.all()), List.of()));
         List<Field> fields = new ArrayList<>();
-        List<String> hostNames = targets.hosts().stream().map(HostRow::name).toList();
+        List<String> hostNames = hostNames();
         for (Variable variable : answers.variables()) {
             Optional<String> value =
                     answers.problem(variable, hostNames).isEmpty() ? answers.value(variable) : Optional.empty();
@@ -77,9 +77,12 @@ public final class SitePlanner {
         List<Variable> named = source.template().variables().stream()
                 .filter(variable -> variable.name().equals(name))
                 .toList();
-        List<String> hostNames = targets.hosts().stream().map(HostRow::name).toList();
         return new Answers(named, Map.of(), Map.of(name, value))
-                .problems(hostNames).stream().findFirst();
+                .problems(hostNames()).stream().findFirst();
+    }
+
+    private List<String> hostNames() {
+        return targets.hosts().stream().map(HostRow::name).toList();
     }
 
     private static Set<String> missingSecrets(List<Target> all) throws IOException {
@@ -135,7 +138,7 @@ public final class SitePlanner {
         PackageRules.checkRecipients(
                 plan, source.manifest(), hosts.stream().map(HostRow::id).toList());
         PackageRules.checkVersion(plan, source, site);
-        for (String problem : answers.problems(hosts.stream().map(HostRow::name).toList())) {
+        for (String problem : answers.problems(hostNames())) {
             plan.refuse(new Reason(SiteRefusals.VARIABLE, problem));
         }
         plan.section("Variables");
