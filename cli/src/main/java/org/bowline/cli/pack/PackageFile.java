@@ -30,7 +30,7 @@ import org.bowline.base.application.PackageHeader.Blob;
 import org.bowline.base.application.PackageHeader.Form;
 import org.bowline.base.application.PackageReader;
 import org.bowline.base.application.SiteManifest;
-import org.bowline.base.application.SplitPackage;
+import org.bowline.base.archive.SplitPackage;
 import org.bowline.base.archive.TarHeader;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.io.BulkInputStream;

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.bowline.base.application.SplitPackage;
+import org.bowline.base.archive.SplitPackage;
 import org.bowline.base.file.AtomicFiles;
 import org.bowline.base.io.BulkOutputStream;
 import org.bowline.cli.CliException;

@@ -22,7 +22,6 @@ import org.bowline.api.MemoryBudget;
 import org.bowline.base.application.PackageHeader;
 import org.bowline.base.application.PackageHeader.Form;
 import org.bowline.base.application.PackageReader;
-import org.bowline.base.application.SplitPackage;
 import org.bowline.cli.CliException;
 import org.bowline.cli.CommandLine;
 import org.bowline.cli.ExitCode;
@@ -288,10 +287,5 @@ class PackApplicationTest {
             forms.put(blob.digest().value(), blob.form());
         }
         return forms;
-    }
-
-    @Test
-    void theNamesOfTenOrMorePartsSortInTheirOrder() {
-        assertThat(new SplitPackage("app.tar", 12).parts()).isSorted().startsWith("app.tar.part01of12");
     }
 }

@@ -10,8 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -25,6 +23,7 @@ import org.bowline.api.content.ContentItem;
 import org.bowline.api.content.Digest;
 import org.bowline.api.content.Uploads;
 import org.bowline.base.application.ApplicationManifest;
+import org.bowline.base.archive.SplitPackage;
 import org.bowline.spi.rest.Role;
 import org.bowline.spi.shell.CommandOutput;
 import org.bowline.spi.shell.DetailCommand;
@@ -46,8 +45,6 @@ import org.jspecify.annotations.Nullable;
                 "Uploads a file, such as a Kubernetes bundle, an application package or a release, or all files in a directory.")
 @Examples({"content:add ./shop-1.0.0.tar", "content:add ./manuals --name docs"})
 public final class ContentAddCommand extends DetailCommand {
-    private static final Pattern PART = Pattern.compile("(.+\\.tar)\\.part\\d+of\\d+");
-
     @Argument(
             name = "file",
             description =
@@ -91,10 +88,12 @@ public final class ContentAddCommand extends DetailCommand {
     /** Refuses the parts of a split package, because each of them would be useless by itself. */
     private void requireNoParts() throws UsageException {
         for (String word : words) {
-            Matcher part = PART.matcher(word.replaceFirst("^@", ""));
-            if (part.matches()) {
+            Optional<String> whole = SplitPackage.ofPart(word.replaceFirst("^@", ""))
+                    .map(SplitPackage::whole)
+                    .filter(path -> path.endsWith(".tar"));
+            if (whole.isPresent()) {
                 throw new UsageException("%s is part of a package. Run: cat %s.part* | bowline content:add --name %s"
-                        .formatted(word, part.group(1), Path.of(part.group(1)).getFileName()));
+                        .formatted(word, whole.get(), Path.of(whole.get()).getFileName()));
             }
         }
     }

@@ -24,7 +24,7 @@ import org.bowline.api.content.Catalog;
 import org.bowline.api.content.CatalogItem;
 import org.bowline.api.content.Uploads;
 import org.bowline.api.plan.Plan;
-import org.bowline.base.application.SplitPackage;
+import org.bowline.base.archive.SplitPackage;
 import org.bowline.base.yaml.YamlException;
 import org.bowline.base.yaml.YamlParser;
 import org.bowline.base.yaml.YamlSection;

@@ -1,4 +1,4 @@
-package org.bowline.base.application;
+package org.bowline.base.archive;
 
 import java.util.List;
 import java.util.Optional;
