@@ -233,7 +233,7 @@ final class PackSite {
     }
 
     /** Only releases with the same name have an order. */
-    private static void requireCanFollow(ReleaseManifest first, ReleaseManifest second) throws CliException {
+    static void requireCanFollow(ReleaseManifest first, ReleaseManifest second) throws CliException {
         boolean sameName = first.name().equals(second.name());
         if (sameName && second.sequence() < first.sequence() && !second.older()) {
             throw CliException.preconditionFailed(
