@@ -67,7 +67,20 @@ record LastBackup(
         return diskFound != null && !schedule.isOverdue(Optional.empty(), Optional.of(diskFound), now);
     }
 
-    boolean isOlderThan(Duration age) {
+    /**
+     * Returns the kind of backup that is needed now, if any. A longer interval does not delay the retry of a failure.
+     */
+    Optional<BackupScope> nextScope(Duration interval) {
+        if (isOlderThan(interval)) {
+            return Optional.of(BackupScope.SCHEDULED_SITE);
+        }
+        if (problem().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(gaps.isEmpty() ? BackupScope.SCHEDULED_SITE : BackupScope.REPEATED_SITE);
+    }
+
+    private boolean isOlderThan(Duration age) {
         return time == null || Duration.between(time, Instant.now()).abs().compareTo(age) > 0;
     }
 }

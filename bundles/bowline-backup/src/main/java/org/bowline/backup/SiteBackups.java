@@ -343,14 +343,12 @@ public final class SiteBackups implements SiteCheck, MetricSource {
 
     private void writeIfDue(BackupSettings.Values values) throws IOException {
         LastBackup last = last(values);
-        boolean due = last.isOlderThan(values.interval());
-        Backoff backoff = due ? retry : repeat;
-        boolean needed = due || !last.problem().isEmpty(); // a longer interval must not prolong a problem
-        if (!needed || !backoff.isDue()) {
+        BackupScope scope = last.nextScope(values.interval()).orElse(null);
+        Backoff backoff = scope == BackupScope.REPEATED_SITE ? repeat : retry;
+        if (scope == null || !backoff.isDue()) {
             return;
         }
         RefusedException.throwIf(group.view().cannotChange(Instant.now()));
-        BackupScope scope = due ? BackupScope.SCHEDULED_SITE : BackupScope.REPEATED_SITE;
         Path directory = Path.of(values.directory());
         LastBackup withoutDisk = last.after(scope, BackupDirectory.missingDisk(directory));
         if (last.equals(withoutDisk)) { // no backoff, because whoever mounts the disk waits for the result

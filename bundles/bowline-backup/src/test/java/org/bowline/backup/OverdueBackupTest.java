@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.bowline.api.RefusedException;
+import org.bowline.api.identity.BackupPart;
 import org.junit.jupiter.api.Test;
 
 class OverdueBackupTest {
@@ -28,6 +30,28 @@ class OverdueBackupTest {
 
         assertThat(found.isCatchingUp(daily, hour(12))).isTrue();
         assertThat(found.isCatchingUp(daily, hour(13))).isFalse();
+    }
+
+    @Test
+    void aFailureAfterACompleteBackupStaysUntilABackupIsWritten() {
+        LastBackup failed = justWritten("", "The disk is full");
+
+        BackupScope retry = failed.nextScope(Duration.ofDays(7)).orElseThrow();
+
+        assertThat(failed.after(retry, new RefusedException(BackupPart.BUSY, "An upgrade is running")))
+                .isEqualTo(failed);
+    }
+
+    @Test
+    void onlyAnIncompleteBackupIsRepeatedBeforeTheNextOneIsDue() {
+        assertThat(justWritten("", "").nextScope(Duration.ofDays(1))).isEmpty();
+        assertThat(justWritten("A volume is missing", "").nextScope(Duration.ofDays(1)))
+                .contains(BackupScope.REPEATED_SITE);
+    }
+
+    private static LastBackup justWritten(String gaps, String failure) {
+        Instant now = Instant.now();
+        return new LastBackup("edge-1:/mnt/usb", null, now, "site-1", now, gaps, failure, null);
     }
 
     private static Instant hour(int hours) {
