@@ -353,6 +353,30 @@ class SiteSlowIT {
         assertThat(leader.rest().get("/config/bowline.banner").toString()).contains("Log in on delta");
     }
 
+    @Test
+    @Order(14)
+    void aRememberedValueThatMakesTheNextFileInvalidCanBeCorrected() throws Exception {
+        apply(0, packBanner(6, "${login}") + " --set login=kim:hunter2@db");
+        Path next = packBanner(7, "postgres://${login}/shop");
+
+        assertThat(apply(5, next)).contains("would show the password");
+
+        assertThat(onlyVariable("ferry:7").path("name").asString()).isEqualTo("login");
+        apply(0, "ferry:7 --set login=kim@db");
+    }
+
+    private static Path packBanner(int version, String text) throws Exception {
+        Path source = Files.writeString(files.resolve("banner.yaml"), """
+                name: ferry
+                version: %d
+                variables: {login: {}}
+                settings: {bowline.banner: {text: '%s'}}
+                """.formatted(version, text));
+        Path output = files.resolve("ferry-" + version + ".tar");
+        run(0, "", "pack " + source + " -o " + output);
+        return output;
+    }
+
     private static JsonNode onlyVariable(String source) throws IOException {
         return leader.rest().get("/site/packages/" + source + "/variables").at("/items/0");
     }

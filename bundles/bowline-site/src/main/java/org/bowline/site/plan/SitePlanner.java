@@ -60,7 +60,7 @@ public final class SitePlanner {
         Answers answers =
                 new Answers(source.template().variables(), history.state().variables(), Map.of());
         Set<String> missingSecrets =
-                missingSecrets(targets.of(source.manifest(), source.resolve(answers.all()), List.of()));
+                missingSecrets(targets.of(source.manifest(), resolveForForm(source, answers), List.of()));
         List<Field> fields = new ArrayList<>();
         List<String> hostNames = hostNames();
         for (Variable variable : answers.variables()) {
@@ -70,6 +70,15 @@ public final class SitePlanner {
             fields.add(new Field(variable.name(), variable.description(), variable.type(), value.orElse(""), required));
         }
         return fields;
+    }
+
+    /** The form must also open if a remembered value makes the file invalid. The plan reports that problem. */
+    private static SiteDefinition resolveForForm(SitePackage source, Answers answers) throws RefusedException {
+        try {
+            return source.resolve(answers.all());
+        } catch (RefusedException _) {
+            return source.resolve(Map.of());
+        }
     }
 
     /** Returns why a value is not valid for a variable. The text never quotes a secret. Does not block. */
