@@ -108,8 +108,9 @@ public final class SiteTemplate {
 
     /** Pack has its own rules for the passwords that an application's values contain literally. */
     private void requireNoPassword(String pointer, String written, String resolved) {
-        boolean isLiteralValue = Pointers.isApplicationValue(pointer) && Variable.hasPassword(written);
-        if (Variable.hasPassword(resolved) && !secretsByPointer.containsKey(pointer) && !isLiteralValue) {
+        List<String> literal =
+                Pointers.isApplicationValue(pointer) ? Variable.passwordsIn(written.replace("$${", "${")) : List.of();
+        if (!literal.containsAll(Variable.passwordsIn(resolved)) && !secretsByPointer.containsKey(pointer)) {
             throw new SiteFileException(pointer, "the site would show the password in this URL");
         }
     }

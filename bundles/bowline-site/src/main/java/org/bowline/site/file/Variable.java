@@ -26,7 +26,7 @@ public record Variable(
     private static final int MAX_SECRET_LENGTH = 16 << 10; // characters; enough for a key in PEM format
 
     /** A password can contain any character, unless it then looks like a port that is followed by a path or query. */
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#])[^@\\s]*+@");
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#])([^@\\s]*+)@");
 
     /** The kinds of value. */
     public enum Type {
@@ -86,7 +86,7 @@ public record Variable(
 
     /** Returns why a value is invalid, without quoting it. Only a variable whose default is empty can be empty. */
     public Optional<String> problem(String value) {
-        if (!isSecret() && value.length() <= MAX_LENGTH && hasPassword(value)) {
+        if (!isSecret() && value.length() <= MAX_LENGTH && !passwordsIn(value).isEmpty()) {
             return Optional.of(name + " must not contain a password, because plans and receipts show its value."
                     + " The site file has to give it the type secret");
         }
@@ -100,9 +100,13 @@ public record Variable(
         return valid ? Optional.empty() : Optional.of(name + " must be " + type.expected);
     }
 
-    /** Returns whether a text contains a URL with a password. */
-    static boolean hasPassword(String text) {
-        return URL_WITH_PASSWORD.matcher(text).find();
+    /** Returns the passwords of the URLs in a text. */
+    static List<String> passwordsIn(String text) {
+        return URL_WITH_PASSWORD
+                .matcher(text)
+                .results()
+                .map(url -> url.group(1))
+                .toList();
     }
 
     private boolean isOptionalAndEmpty(String value) {

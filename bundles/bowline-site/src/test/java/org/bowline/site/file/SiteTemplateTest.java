@@ -10,6 +10,7 @@ import org.bowline.api.settings.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -78,5 +79,25 @@ class SiteTemplateTest {
         assertThatThrownBy(() -> template.resolve(Map.of("db", "kim:hunter2@db")))
                 .isInstanceOf(SiteFileException.class)
                 .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void aVariableCannotBeThePasswordInAUrl() {
+        SiteTemplate template = withUrl("smtp://ops@example.com:${v}@mail:587");
+
+        assertThatThrownBy(() -> template.resolve(Map.of("v", "hunter2")))
+                .isInstanceOf(SiteFileException.class)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"smtp://${v}:demo@mail", "smtp://demo:demo@${v}", "smtp://${v}:$${PASSWORD}@mail"})
+    void aPasswordThatTheFileContainsIsLeftToPack(String url) {
+        assertThat(withUrl(url).resolve(Map.of("v", "kim")).applications()).hasSize(1);
+    }
+
+    private static SiteTemplate withUrl(String url) {
+        return new SiteTemplate(new ObjectMapper().readTree("""
+                {"variables": {"v": {}}, "applications": [{"name": "shop", "values": {"url": "%s"}}]}""".formatted(url)));
     }
 }
