@@ -140,14 +140,16 @@ abstract class ApplicationScenario extends KubernetesScenario {
     /** Asserts that no request to the guestbook's page fails during the action. */
     void whileServing(Action action) throws Exception {
         RequestLoad load = new RequestLoad(site.virtualIp(), 8080, RequestLoad.BUSY_MACHINE);
-        try (load) {
+        ListenOverflows overflows = new ListenOverflows(site, load);
+        try (overflows;
+                load) {
             action.run();
         }
         assertThat(load.requests()).isPositive();
         List<RequestLoad.Failure> failures = load.failures();
         if (!failures.isEmpty() && failures.stream().allMatch(RequestLoad.Failure::isConnectTimeout)) {
             // The web server has a backlog of nine, and its kernel drops further connections while it gets no CPU.
-            int dropped = listenOverflows();
+            int dropped = overflows.total();
             System.out.printf("Connection timeouts: %s. Overflows of the pods' backlogs: %d%n", failures, dropped);
             assertThat(failures).as("timeouts that a full backlog explains").hasSizeLessThanOrEqualTo(dropped);
         } else {
@@ -155,21 +157,6 @@ abstract class ApplicationScenario extends KubernetesScenario {
                     .as("failures among %d requests", load.requests())
                     .isEmpty();
         }
-    }
-
-    /** Returns how often the kernel has dropped a connection to a running pod because its backlog was full. */
-    private int listenOverflows() throws IOException {
-        String script = """
-            own=$(readlink /proc/self/ns/net)
-            for pid in $(lsns --noheadings --type net --output PID); do
-                [ "$(readlink /proc/$pid/ns/net)" = "$own" ] ||
-                    nsenter --target $pid --net nstat -asz TcpExtListenOverflows | awk '/^Tcp/ { print $2 }'
-            done""";
-        int total = 0;
-        for (Agent node : site.running()) {
-            total += site.on(node, script).lines().mapToInt(Integer::parseInt).sum();
-        }
-        return total;
     }
 
     /** Returns the text of all files in a new support bundle, each preceded by its name. */
