@@ -327,6 +327,7 @@ public final class KubernetesSite extends Site {
                     .formatted(agent.name(), host(agent).isRunning() ? "on" : "off"));
             if (agent.alive()) {
                 Rest rest = new Rest(agent.url(), agent.token(), Duration.ofSeconds(10));
+                text.append(describe(() -> rest.get("/hosts").path("items")));
                 text.append(describe(() -> rest.get("/cluster").path("cluster")));
                 text.append(describe(() -> rest.get("/cluster/status")));
             }
