@@ -47,6 +47,7 @@ class SiteKillLongIT extends ApplicationScenario {
     private void start(String source, Map<String, String> variables) throws IOException {
         // A bundle has almost 1 GB, and all hosts share the cores of one machine with a running cluster.
         Site.awaitHosts(edge(1), site.agents().size(), Site::synced, "all hosts are Synced", LIMIT);
+        site.awaitSynced();
         Map<String, ?> request = Map.of("source", source, "variables", variables);
         eventually(() -> assertThat(dryRun("POST", "/site/apply", request)).isEmpty());
         rest().post("/site/apply?accept=unsigned", request);
