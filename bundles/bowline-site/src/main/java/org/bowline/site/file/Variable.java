@@ -25,8 +25,12 @@ public record Variable(
     private static final int MAX_LENGTH = 1000; // characters
     private static final int MAX_SECRET_LENGTH = 16 << 10; // characters; enough for a key in PEM format
 
-    /** A password can contain any character, unless it then looks like a port that is followed by a path or query. */
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#])([^@\\s]*+)@");
+    /** A password can contain any character, unless it then looks like a port that is followed by a delimiter. */
+    private static final Pattern PASSWORD_BEFORE_HOST =
+            Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#;,\"'])([^@\\s]*+)@");
+
+    /** The form that JDBC drivers use. */
+    private static final Pattern PASSWORD_PARAMETER = Pattern.compile("(?i)[?&;]password=([^&;\"'\\s]++)");
 
     /** The kinds of value. */
     public enum Type {
@@ -102,9 +106,8 @@ public record Variable(
 
     /** Returns the passwords of the URLs in a text. */
     static List<String> passwordsIn(String text) {
-        return URL_WITH_PASSWORD
-                .matcher(text)
-                .results()
+        return Stream.of(PASSWORD_BEFORE_HOST, PASSWORD_PARAMETER)
+                .flatMap(form -> form.matcher(text).results())
                 .map(url -> url.group(1))
                 .toList();
     }

@@ -81,9 +81,15 @@ class SiteTemplateTest {
                 .hasMessageNotContaining("hunter2");
     }
 
-    @Test
-    void aVariableCannotBeThePasswordInAUrl() {
-        SiteTemplate template = withUrl("smtp://ops@example.com:${v}@mail:587");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "smtp://ops@example.com:${v}@mail:587",
+                "jdbc:postgresql://db/shop?user=app&password=${v}",
+                "jdbc:sqlserver://db;Password=${v};encrypt=true"
+            })
+    void aVariableCannotBeThePasswordInAUrl(String url) {
+        SiteTemplate template = withUrl(url);
 
         assertThatThrownBy(() -> template.resolve(Map.of("v", "hunter2")))
                 .isInstanceOf(SiteFileException.class)
@@ -94,6 +100,17 @@ class SiteTemplateTest {
     @ValueSource(strings = {"smtp://${v}:demo@mail", "smtp://demo:demo@${v}", "smtp://${v}:$${PASSWORD}@mail"})
     void aPasswordThatTheFileContainsIsLeftToPack(String url) {
         assertThat(withUrl(url).resolve(Map.of("v", "kim")).applications()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "jdbc:sqlserver://db:1433;databaseName=${v};user=app@corp",
+                "{'url':'http://api:${v}','from':'ops@example.com'}",
+                "jdbc:postgresql://db/shop?password=$(PASSWORD)&connectTimeout=${v}"
+            })
+    void aVariableNearAUrlIsNotItsPassword(String text) {
+        assertThat(withUrl(text).resolve(Map.of("v", "8080")).applications()).hasSize(1);
     }
 
     private static SiteTemplate withUrl(String url) {
