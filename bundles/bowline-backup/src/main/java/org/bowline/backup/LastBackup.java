@@ -69,6 +69,7 @@ record LastBackup(
 
     /**
      * Returns the kind of backup that is needed now, if any. A longer interval does not delay the retry of a failure.
+     * If the last backup has gaps, that retry waits until a complete backup is possible or the interval has ended.
      */
     Optional<BackupScope> nextScope(Duration interval) {
         if (isOlderThan(interval)) {
