@@ -359,7 +359,7 @@ class SiteSlowIT {
         apply(0, packBanner(6, "${login}") + " --set login=kim:hunter2@db");
         Path next = packBanner(7, "postgres://${login}/shop");
 
-        assertThat(apply(2, next)).contains("would show the password");
+        assertThat(apply(2, next)).contains("would show the password", "Change the value of login");
 
         assertThat(onlyVariable("ferry:7").path("name").asString()).isEqualTo("login");
         apply(0, "ferry:7 --set login=kim@db");

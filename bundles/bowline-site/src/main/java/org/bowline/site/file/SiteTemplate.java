@@ -91,6 +91,16 @@ public final class SiteTemplate {
         return List.copyOf(variables.values());
     }
 
+    /** Returns the names of the variables that the file uses at or below a JSON pointer, in the order of their use. */
+    public List<String> variablesAt(String pointer) {
+        Set<String> names = new LinkedHashSet<>();
+        Pointers.mapTexts(body.at(pointer), (_, text) -> {
+            names.addAll(references(text));
+            return StringNode.valueOf(text);
+        });
+        return List.copyOf(names);
+    }
+
     /**
      * Replaces the variables.
      *

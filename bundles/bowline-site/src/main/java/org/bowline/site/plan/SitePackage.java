@@ -1,5 +1,6 @@
 package org.bowline.site.plan;
 
+import java.util.List;
 import java.util.Map;
 import org.bowline.api.DisplayName;
 import org.bowline.api.RefusedException;
@@ -18,17 +19,40 @@ import org.bowline.site.file.SiteTemplate;
  * @param item the content item, which has only the header
  */
 public record SitePackage(CatalogItem item, Envelope envelope, SiteManifest manifest, SiteTemplate template) {
-    /** Like {@link SiteTemplate#resolve}, but refuses an invalid result with {@code site-package-invalid}. */
+    /**
+     * Like {@link SiteTemplate#resolve}.
+     *
+     * @throws RefusedException {@code site-variable-invalid} if one of the values makes the result invalid, or
+     *     {@code site-package-invalid} if the file itself is wrong
+     */
     public SiteDefinition resolve(Map<String, String> values) throws RefusedException {
         try {
             return template.resolve(values);
         } catch (SiteFileException e) {
-            throw invalid(manifest.title(), e);
+            List<String> suspects = template.variablesAt(e.pointer());
+            if (suspects.isEmpty() || !isValidWithSamples()) {
+                throw invalid(manifest.title(), e);
+            }
+            String advice = ". Change the value of " + String.join(" or ", suspects);
+            throw new RefusedException(SiteRefusals.VARIABLE, describe(manifest.title(), e) + advice, e);
+        }
+    }
+
+    private boolean isValidWithSamples() {
+        try {
+            template.resolve(Map.of());
+            return true;
+        } catch (SiteFileException _) {
+            return false;
         }
     }
 
     static RefusedException invalid(String title, SiteFileException cause) {
+        return new RefusedException(SiteRefusals.INVALID, describe(title, cause), cause);
+    }
+
+    private static String describe(String title, SiteFileException cause) {
         String place = DisplayName.sanitise(Pointers.toPath(cause.pointer()), 200);
-        return new RefusedException(SiteRefusals.INVALID, title + ": " + place + ": " + cause.getMessage(), cause);
+        return title + ": " + place + ": " + cause.getMessage();
     }
 }

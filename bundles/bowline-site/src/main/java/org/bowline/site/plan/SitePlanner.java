@@ -106,7 +106,8 @@ public final class SitePlanner {
      * Plans in stages, and stops at the first one that refuses, because the later ones would only repeat the problem.
      *
      * @param entered the values of variables by name
-     * @throws RefusedException {@code FORBIDDEN} if a step needs a higher role, or {@code site-package-invalid}
+     * @throws RefusedException {@code FORBIDDEN} if a step needs a higher role, or a refusal of
+     *     {@link SitePackage#resolve}
      */
     public Draft plan(SitePackage source, Map<String, String> entered, Role role, Actor actor) throws IOException {
         SiteHistory.State site = history.state();
