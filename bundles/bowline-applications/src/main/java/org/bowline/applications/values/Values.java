@@ -45,6 +45,11 @@ public final class Values {
     private static final Pattern SECRET_NAME = Pattern.compile(
             "(?i)(?!existing|use(?!r)|create|automount|.*pull).*(passw(or)?d|pass|passphrase|pwd|secret|token|credential|cookie|(api|access|secret|private|licen[sc]e|encryption|signing)[_.-]?key|^key|tls\\.key)s?");
     private static final Pattern SECRET_TEXT = Pattern.compile("PRIVATE KEY-----|://[^/\\s:@]*+:[^/\\s@]++@");
+
+    /** The form that JDBC drivers use. A reference such as {@code $(NAME)} is not a password. */
+    private static final Pattern PASSWORD_PARAMETER =
+            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$[({])[^&;\"'\\s]");
+
     private static final Set<String> SELECTORS = Set.of(
             "tolerations",
             "matchExpressions",
@@ -214,7 +219,8 @@ public final class Values {
         return variable
                 || declared.stream().anyMatch(secret -> (pointer + "/").startsWith(secret + "/"))
                 || hasSecretName(pointer)
-                || SECRET_TEXT.matcher(value.asString("")).find();
+                || SECRET_TEXT.matcher(value.asString("")).find()
+                || PASSWORD_PARAMETER.matcher(value.asString("")).find();
     }
 
     /** Returns a copy of the values, including the secrets. */

@@ -44,6 +44,21 @@ class ValuesTest {
         assertThat(values.masked().at("/env/0/value").asString()).isEqualTo(Settings.MASK);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            jdbc:postgresql://db/shop?user=app&password=hunter2 | true
+            jdbc:sqlserver://db:1433;Pwd='hunter2'              | true
+            redis://cache:6379,password=hunter2                 | true
+            jdbc:postgresql://db/shop?password=$(PASSWORD)      | false
+            jdbc:postgresql://db/shop?password=${PASSWORD}      | false
+            jdbc:postgresql://db/shop?password=&user=app        | false
+            """)
+    void aPasswordParameterMakesAUrlSecret(String url, boolean secret) {
+        Values values = new Values(Json.MAPPER.createObjectNode().put("url", url), Set.of());
+
+        assertThat(values.secrets().containsKey("/url")).isEqualTo(secret);
+    }
+
     private static String nested(int levels) {
         return "{a: ".repeat(levels) + "1" + "}".repeat(levels);
     }
