@@ -29,8 +29,12 @@ public record Variable(
     private static final Pattern PASSWORD_BEFORE_HOST =
             Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#;,\"'])([^@\\s]*+)@");
 
-    /** The form that JDBC drivers use. */
-    private static final Pattern PASSWORD_PARAMETER = Pattern.compile("(?i)[?&;]password=([^&;\"'\\s]++)");
+    /**
+     * The form that JDBC drivers use. A reference such as {@code $(NAME)} is not a password. The applications module
+     * must treat every match as secret, or no type of variable could supply such a URL.
+     */
+    private static final Pattern PASSWORD_PARAMETER =
+            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$[({])([^&;\"'\\s]++)");
 
     /** The kinds of value. */
     public enum Type {

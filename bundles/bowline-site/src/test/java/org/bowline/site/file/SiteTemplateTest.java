@@ -86,7 +86,9 @@ class SiteTemplateTest {
             strings = {
                 "smtp://ops@example.com:${v}@mail:587",
                 "jdbc:postgresql://db/shop?user=app&password=${v}",
-                "jdbc:sqlserver://db;Password=${v};encrypt=true"
+                "jdbc:sqlserver://db;Password=${v};encrypt=true",
+                "jdbc:sqlserver://db:1433;pwd='${v}'",
+                "redis://cache:6379,password=${v}"
             })
     void aVariableCannotBeThePasswordInAUrl(String url) {
         SiteTemplate template = withUrl(url);
@@ -111,6 +113,15 @@ class SiteTemplateTest {
             })
     void aVariableNearAUrlIsNotItsPassword(String text) {
         assertThat(withUrl(text).resolve(Map.of("v", "8080")).applications()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc:postgresql://db/shop?password=$(PASSWORD)", "Server=db;Password=${PASSWORD}"})
+    void aReferenceToAnEnvironmentVariableIsNotAPassword(String value) {
+        SiteTemplate template = withUrl("${v}");
+
+        assertThat(template.variables().getFirst().problem(value)).isEmpty();
+        assertThat(template.resolve(Map.of("v", value)).applications()).hasSize(1);
     }
 
     private static SiteTemplate withUrl(String url) {
