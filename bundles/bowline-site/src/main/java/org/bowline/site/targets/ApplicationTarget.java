@@ -34,7 +34,7 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
             "application-busy",
             TrustRule.SIGNATURE_INVALID.code(),
             TrustRule.SIGNATURE_REQUIRED.code(),
-            SiteRefusals.INVALID.code());
+            SiteRefusals.VARIABLE.code());
 
     @Override
     public String id() {
@@ -61,10 +61,7 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
         Deployments.Comparison found = deployments.compare(desired());
         for (String pointer : application.secrets().keySet()) {
             if (!Settings.MASK.equals(found.desired().values().get(pointer))) {
-                throw new RefusedException(
-                        SiteRefusals.INVALID,
-                        "%s of %s is not a secret value, so its secret variable would be shown"
-                                .formatted(Pointers.toPath(pointer), name()));
+                throw wouldShowSecret(pointer);
             }
         }
         return new Comparison(
@@ -75,6 +72,16 @@ record ApplicationTarget(Deployments deployments, Application application, SiteM
                 needsReview(found),
                 health().flatMap(this::remarkOn).stream().toList(),
                 found.lastFailure());
+    }
+
+    private RefusedException wouldShowSecret(String pointer) {
+        String variable = application.secrets().get(pointer);
+        return new RefusedException(
+                SiteRefusals.VARIABLE,
+                ("The value of %s would be shown as %s of %s, because it does not look like a secret. If it is a URL,"
+                                + " put the password before the host or in the parameter password. Otherwise, the"
+                                + " chart's schema has to mark the value as secret")
+                        .formatted(variable, Pointers.toPath(pointer), name()));
     }
 
     private Optional<String> health() throws IOException {
