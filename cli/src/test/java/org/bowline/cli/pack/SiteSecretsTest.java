@@ -28,6 +28,8 @@ class SiteSecretsTest {
             licence  | ${secret}   | example     | true            | colour    | true
             title    | ${secret}   | example     | true            | colour    | false
             title    | ${text}     | example     | false           | colour    | true
+            url      | ?pwd=$${P}  | ?pwd=${P}   | false           | colour    | true
+            url      | ?pwd=abc    | ?pwd=abc    | false           | colour    | false
             """)
     void secretValuesAndOnlyTheyComeFromSecretVariables(
             String key, String written, String example, boolean secretVariable, String notSecret, boolean accepted) {

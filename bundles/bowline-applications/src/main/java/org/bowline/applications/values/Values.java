@@ -48,7 +48,7 @@ public final class Values {
 
     /** The form that JDBC drivers use. A reference such as {@code $(NAME)} is not a password. */
     private static final Pattern PASSWORD_PARAMETER =
-            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$[({])[^&;\"'\\s]");
+            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$++[({])[^&;\"'\\s]");
 
     private static final Set<String> SELECTORS = Set.of(
             "tolerations",

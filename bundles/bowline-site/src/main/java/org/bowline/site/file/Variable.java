@@ -34,7 +34,7 @@ public record Variable(
      * must treat every match as secret, or no type of variable could supply such a URL.
      */
     private static final Pattern PASSWORD_PARAMETER =
-            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$[({])([^&;\"'\\s]++)");
+            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$++[({])([^&;\"'\\s]++)");
 
     /** The kinds of value. */
     public enum Type {
