@@ -23,6 +23,7 @@ import org.bowline.applications.model.DeployRequest;
 import org.bowline.applications.model.Difference;
 import org.bowline.base.application.Manifests;
 import org.bowline.base.json.Json;
+import org.bowline.base.net.UrlPasswords;
 import org.bowline.base.yaml.YamlException;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
@@ -44,11 +45,6 @@ public final class Values {
 
     private static final Pattern SECRET_NAME = Pattern.compile(
             "(?i)(?!existing|use(?!r)|create|automount|.*pull).*(passw(or)?d|pass|passphrase|pwd|secret|token|credential|cookie|(api|access|secret|private|licen[sc]e|encryption|signing)[_.-]?key|^key|tls\\.key)s?");
-    private static final Pattern SECRET_TEXT = Pattern.compile("PRIVATE KEY-----|://[^/\\s:@]*+:[^/\\s@]++@");
-
-    /** The form that JDBC drivers use. A reference such as {@code $(NAME)} is not a password. */
-    private static final Pattern PASSWORD_PARAMETER =
-            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$++[({])[^&;\"'\\s]");
 
     private static final Set<String> SELECTORS = Set.of(
             "tolerations",
@@ -219,8 +215,8 @@ public final class Values {
         return variable
                 || declared.stream().anyMatch(secret -> (pointer + "/").startsWith(secret + "/"))
                 || hasSecretName(pointer)
-                || SECRET_TEXT.matcher(value.asString("")).find()
-                || PASSWORD_PARAMETER.matcher(value.asString("")).find();
+                || value.asString("").contains("PRIVATE KEY-----")
+                || UrlPasswords.mayBeIn(value.asString(""));
     }
 
     /** Returns a copy of the values, including the secrets. */

@@ -49,11 +49,15 @@ class ValuesTest {
             jdbc:postgresql://db/shop?user=app&password=hunter2 | true
             jdbc:sqlserver://db:1433;Pwd='hunter2'              | true
             redis://cache:6379,password=hunter2                 | true
+            smtp://ops@example.com:hunter2@mail                 | true
+            http://kim:hunter2/x@proxy                          | true
+            postgres://kim:1234;x@db                            | true
+            oci://registry:5000/shop@sha256:00                  | false
             jdbc:postgresql://db/shop?password=$(PASSWORD)      | false
             jdbc:postgresql://db/shop?password=${PASSWORD}      | false
             jdbc:postgresql://db/shop?password=&user=app        | false
             """)
-    void aPasswordParameterMakesAUrlSecret(String url, boolean secret) {
+    void aPasswordMakesAUrlSecret(String url, boolean secret) {
         Values values = new Values(Json.MAPPER.createObjectNode().put("url", url), Set.of());
 
         assertThat(values.secrets().containsKey("/url")).isEqualTo(secret);

@@ -1,4 +1,4 @@
-/** The network interfaces of this machine. */
+/** The network interfaces of this machine, and the passwords in URLs. */
 @NullMarked
 package org.bowline.base.net;
 

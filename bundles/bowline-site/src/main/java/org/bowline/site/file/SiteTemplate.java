@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bowline.api.DisplayName;
 import org.bowline.api.settings.Settings;
+import org.bowline.base.net.UrlPasswords;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
@@ -119,8 +120,8 @@ public final class SiteTemplate {
     /** Pack has its own rules for the passwords that an application's values contain literally. */
     private void requireNoPassword(String pointer, String written, String resolved) {
         List<String> literal =
-                Pointers.isApplicationValue(pointer) ? Variable.passwordsIn(written.replace("$${", "${")) : List.of();
-        if (!literal.containsAll(Variable.passwordsIn(resolved)) && !secretsByPointer.containsKey(pointer)) {
+                Pointers.isApplicationValue(pointer) ? UrlPasswords.find(written.replace("$${", "${")) : List.of();
+        if (!literal.containsAll(UrlPasswords.find(resolved)) && !secretsByPointer.containsKey(pointer)) {
             throw new SiteFileException(pointer, "the site would show the password in this URL");
         }
     }

@@ -3,11 +3,11 @@ package org.bowline.site.file;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bowline.api.DisplayName;
 import org.bowline.api.identity.IpLiteral;
 import org.bowline.api.settings.Settings;
+import org.bowline.base.net.UrlPasswords;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.LongNode;
@@ -24,17 +24,6 @@ public record Variable(
         String name, String description, Type type, Optional<String> defaultValue, Optional<String> example) {
     private static final int MAX_LENGTH = 1000; // characters
     private static final int MAX_SECRET_LENGTH = 16 << 10; // characters; enough for a key in PEM format
-
-    /** A password can contain any character, unless it then looks like a port that is followed by a delimiter. */
-    private static final Pattern PASSWORD_BEFORE_HOST =
-            Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#;,\"'])([^@\\s]*+)@");
-
-    /**
-     * The form that JDBC drivers use. A reference such as {@code $(NAME)} is not a password. The applications module
-     * must treat every match as secret, or no type of variable could supply such a URL.
-     */
-    private static final Pattern PASSWORD_PARAMETER =
-            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$++[({])([^&;\"'\\s]++)");
 
     /** The kinds of value. */
     public enum Type {
@@ -94,7 +83,9 @@ public record Variable(
 
     /** Returns why a value is invalid, without quoting it. Only a variable whose default is empty can be empty. */
     public Optional<String> problem(String value) {
-        if (!isSecret() && value.length() <= MAX_LENGTH && !passwordsIn(value).isEmpty()) {
+        if (!isSecret()
+                && value.length() <= MAX_LENGTH
+                && !UrlPasswords.find(value).isEmpty()) {
             return Optional.of(name + " must not contain a password, because plans and receipts show its value."
                     + " The site file has to give it the type secret");
         }
@@ -106,14 +97,6 @@ public record Variable(
             case SECRET -> !value.isEmpty() && value.length() <= MAX_SECRET_LENGTH && !value.equals(Settings.MASK);
         };
         return valid ? Optional.empty() : Optional.of(name + " must be " + type.expected);
-    }
-
-    /** Returns the passwords of the URLs in a text. */
-    static List<String> passwordsIn(String text) {
-        return Stream.of(PASSWORD_BEFORE_HOST, PASSWORD_PARAMETER)
-                .flatMap(form -> form.matcher(text).results())
-                .map(url -> url.group(1))
-                .toList();
     }
 
     private boolean isOptionalAndEmpty(String value) {
