@@ -11,16 +11,21 @@ import java.util.stream.Stream;
  * percent-encode a password as RFC 3986 requires. Thread-safe, and linear in the length of the text.
  */
 public final class UrlPasswords {
+    /** Such as <code>$(NAME)</code> or <code>${name}</code>, also if it is escaped with another dollar sign. */
+    private static final String REFERENCE = "\\$++[({][\\w.:-]++[)}]";
+
+    private static final String PORT_AND_DELIMITER = "(?:\\d++|" + REFERENCE + ")[/?#;,\"']";
+
     /**
-     * A password can contain any character, unless it then looks like a port that is followed by a delimiter. The
-     * {@code @} is optional so that a long text without one is read once, rather than once for each of its URLs.
+     * A password can contain any character, unless it then looks like a port. The {@code @} is optional so that a long
+     * text without one is read once, rather than once for each of its URLs.
      */
     private static final Pattern BEFORE_HOST =
-            Pattern.compile("://[^/?#:\\[\\s]*+:(?!\\d++[/?#;,\"'])(?<password>[^@\\s]*+)(?<at>@)?");
+            Pattern.compile("://[^/?#:\\[\\s]*+:(?!" + PORT_AND_DELIMITER + ")(?<password>[^@\\s]++)(?<at>@)?");
 
-    /** The form that JDBC drivers use. A reference such as {@code $(NAME)} is not a password. */
+    /** The form that JDBC drivers use. */
     private static final Pattern PARAMETER =
-            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!\\$++[({])(?<password>[^&;\"'\\s]++)");
+            Pattern.compile("(?i)[?&;,](?:password|pwd)=[\"']?+(?!" + REFERENCE + ")(?<password>[^&;\"'\\s]++)");
 
     /** Also matches {@code ://db:1433;user=a@b}, where 1433 is probably a port but could start a password. */
     private static final Pattern AMBIGUOUS = Pattern.compile("://[^/\\s:@]*+:[^/\\s@]++@");

@@ -17,6 +17,7 @@ class UrlPasswordsTest {
             http://a:80 http://kim:hunter2@b                    | hunter2
             jdbc:postgresql://db/shop?password=hunter2&ssl=true | hunter2
             jdbc:sqlserver://db:1433;Pwd='hunter2'              | hunter2
+            jdbc:postgresql://db/shop?password=$$(hunter2       | $$(hunter2
             """)
     void aPasswordThatIsFoundIsAlsoMasked(String text, String password) {
         assertThat(UrlPasswords.find(text)).containsExactly(password);
@@ -37,7 +38,10 @@ class UrlPasswordsTest {
                 "ssh://git@example.com/shop",
                 "https://[fd00::1]:8443/hook/a@b",
                 "oci://registry:5000/shop@sha256:00",
-                "jdbc:postgresql://db/shop?password=$(PASSWORD)"
+                "oci://registry:${port}/shop@sha256:00",
+                "redis://default:@cache",
+                "jdbc:postgresql://db/shop?password=$(PASSWORD)",
+                "jdbc:postgresql://db/shop?password=$${env:db.password}"
             })
     void otherUrlsHaveNoPassword(String text) {
         assertThat(UrlPasswords.mayBeIn(text)).isFalse();

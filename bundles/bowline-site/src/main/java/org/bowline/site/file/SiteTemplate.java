@@ -117,11 +117,17 @@ public final class SiteTemplate {
         }));
     }
 
-    /** Pack has its own rules for the passwords that an application's values contain literally. */
+    /**
+     * Pack has its own rules for the passwords that an application's values contain literally. Elsewhere, the written
+     * text counts too, because a variable in the place of a password can be empty until a site gives it a value.
+     */
     private void requireNoPassword(String pointer, String written, String resolved) {
-        List<String> literal =
-                Pointers.isApplicationValue(pointer) ? UrlPasswords.find(written.replace("$${", "${")) : List.of();
-        if (!literal.containsAll(UrlPasswords.find(resolved)) && !secretsByPointer.containsKey(pointer)) {
+        List<String> inFile = UrlPasswords.find(written.replace("$${", "${"));
+        List<String> atSite = UrlPasswords.find(resolved);
+        boolean isSafe = Pointers.isApplicationValue(pointer)
+                ? inFile.containsAll(atSite)
+                : inFile.isEmpty() && atSite.isEmpty();
+        if (!isSafe && !secretsByPointer.containsKey(pointer)) {
             throw new SiteFileException(pointer, "the site would show the password in this URL");
         }
     }

@@ -57,6 +57,7 @@ class SiteTemplateTest {
             /variables/a/default      | {'variables': {'a': {'type': 'address', 'default': 'x'}}}
             /kubernetes/name          | {'variables': {'s': {'type': 'secret'}}, 'kubernetes': {'name': '${s}'}}
             /settings/a/b             | {'variables': {'s': {'type': 'secret'}}, 'settings': {'a': {'b': 'x${s}'}}}
+            /settings/a/b             | {'variables': {'p': {'default': ''}}, 'settings': {'a': {'b': 'smtp://kim:${p}@mail'}}}
             /kubernetes/controlPlane  | {'kubernetes': {'controlPlane': 2}}
             /kubernetes               | {'kubernetes': {'controlPlane': ['a'], 'workers': ['a']}}
             /kubernetes/workers       | {'kubernetes': {'controlPlane': 1, 'workers': 18446744073709551616}}
