@@ -58,7 +58,7 @@ spec:
       # Each node that can hold the virtual IP is ready to serve.
       nodeSelector: {node-role.kubernetes.io/control-plane: ""}
       tolerations: [{operator: Exists}]
-      terminationGracePeriodSeconds: 15
+      terminationGracePeriodSeconds: 22
       containers:
         - name: traefik
           image: ${image}
@@ -76,9 +76,9 @@ spec:
             # The default of a minute would end large uploads.
             - --entryPoints.web.transport.respondingTimeouts.readTimeout=30m
             - --entryPoints.websecure.transport.respondingTimeouts.readTimeout=30m
-            # kube-proxy needs a moment to notice that the pod is stopping.
-            - --entryPoints.web.transport.lifeCycle.requestAcceptGraceTimeout=3s
-            - --entryPoints.websecure.transport.lifeCycle.requestAcceptGraceTimeout=3s
+            # kube-proxy needs a moment to notice that the pod is stopping: about 7 seconds on a busy node.
+            - --entryPoints.web.transport.lifeCycle.requestAcceptGraceTimeout=10s
+            - --entryPoints.websecure.transport.lifeCycle.requestAcceptGraceTimeout=10s
             - --providers.kubernetesIngress.allowEmptyServices=true
             - --providers.kubernetesIngress.ingressEndpoint.publishedService=kube-system/traefik
             # The default of two seconds would be added to each failover.
